@@ -80,7 +80,8 @@ export function register(parent: Command, declared: AnyCommand, registration: Re
 
 function addAcceptOption(command: Command, allowed: readonly Risk[]): void {
   const parse = (id: string, earlier: readonly string[] = []) => {
-    if (allowed.some((one) => one === id.replace(/^(unread-ledger):.+/, "$1"))) return [...earlier, id];
+    if (allowed.some((one) => one === id.replace(/^(unread-ledger|empty-start):.+/, "$1")))
+      return [...earlier, id];
     throw new InvalidArgumentError(`Use one of ${allowed.join(", ")}.`);
   };
   const rows = table(

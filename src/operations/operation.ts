@@ -89,7 +89,7 @@ export type Refusal =
   | {
       readonly message: string;
       /** The ID that turns it into a warning. */
-      readonly accept?: Risk | `unread-ledger:${string}` | undefined;
+      readonly accept?: Risk | `${"unread-ledger" | "empty-start"}:${string}` | undefined;
       /** The command that removes it. */
       readonly next?: string | undefined;
     };
@@ -131,8 +131,8 @@ export interface Procedure<Facts = never, Kind extends OperationKind = Operation
   readonly ends?: readonly OperationKind[];
   /** The command to run if the cause of a failure cannot be fixed. */
   readonly alternative?: string | undefined;
-  /** Runs after the lease is released. */
-  finish?(): Promise<Pick<Outcome, "text" | "notice" | "status">>;
+  /** Runs after the lease is released. `first` is a command that must precede the one in the journal. */
+  finish?(): Promise<Pick<Outcome, "text" | "notice" | "status"> & { readonly first?: string }>;
 }
 
 /** A step of an operation. */

@@ -71,7 +71,12 @@ const member = {
   missing: [],
 };
 
-decides("recover node", recoverNodeOperation, { members: [member], pending: [] }, [
+decides("recover node", recoverNodeOperation, { members: [member], unreplicated: [], pending: [] }, [
+  [
+    { unreplicated: [{ name: "peers", accept: "empty-start:peers" }] },
+    "ran only on a lost server",
+    "empty-start:peers",
+  ],
   [{ members: [member, { ...member, found: { refused: ["last copy"], joining: [] } }] }, "last copy"],
   [{ members: [{ ...member, unplanned: ["node1 would be deleted"] }] }, "node1 would be deleted", "outage"],
   [{ members: [{ ...member, lastCopies }] }, "last copy of prices", "data-loss"],
@@ -118,9 +123,9 @@ decides("service stop", stopOperation, { losses: [] }, [[{ losses: ["no quorum"]
 
 decides("service start", startOperation, { stopped: [], absent: [] }, [[{ absent: ["node0"] }, "node0"]]);
 
-decides("network hibernate", hibernateOperation, { isHibernated: false, unread: [], partnerOutages: [] }, [
+decides("network hibernate", hibernateOperation, { isHibernated: false, unread: [], outages: [] }, [
   [{ unread: ["node0"] }, "cannot read the heights of node0", "unread-ledger:node0"],
-  [{ partnerOutages: [{ message: "Org9", accept: "partner-outage" }] }, "Org9", "partner-outage"],
+  [{ outages: [{ message: "Org9", accept: "partner-outage" }] }, "Org9", "partner-outage"],
 ]);
 
 decides("network wake", wakeOperation, { absent: [], reasons: [] }, [

@@ -112,10 +112,11 @@ export async function planOperation<Args, Facts>(
         failFast,
       ),
     );
-    return async () => ({
-      ...(await procedure.finish?.()),
-      report: report({ done: true, next: progress.next ? [progress.next] : [] }),
-    });
+    return async () => {
+      const { first, ...outcome } = (await procedure.finish?.()) ?? {};
+      const next = [first, progress.next].filter((one) => one !== undefined);
+      return { ...outcome, report: report({ done: true, next }) };
+    };
   };
   const fail = (error: unknown): Outcome => {
     const next = error instanceof StateLockedError ? cliCommand(stackRef, "recover update") : progress.next;

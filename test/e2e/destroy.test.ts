@@ -97,12 +97,15 @@ test("another destroy finishes, and up then creates a new network", async () => 
 test("after the loss of its server, an organisation's only peer starts empty only with an acceptance", async () => {
   await downHosts(lab, ["s2"], console.log);
   await startHosts();
-  await stack.consortium("recover", "server", "s2", "--accept=data-loss", "--yes");
+  const rebuild = ["recover", "node", "server:s2"];
+  const accept = ["--accept", "empty-start:peers-Org1"];
+  expect(await stack.consortium("recover", "server", "s2", "--accept=data-loss", "--yes")).toMatchObject({
+    next: [["npx consortium", ...rebuild, ...accept, "--stack destroyed"].join(" ")],
+  });
   await expect(up()).rejects.toThrow("npx consortium recover node orderer1.example.com");
-  const rebuild = () => stack.tryConsortium("recover", "node", "orderer1.example.com", "--yes");
-  expect((await rebuild()).stderr).toContain("CONSORTIUM_ACCEPT=destroyed:empty-start:peers-Org1");
+  expect((await stack.tryConsortium(...rebuild, "--yes")).stderr).toContain(accept.join(" "));
   expect(Object.keys(await containers(stack.name, ["s2"]))).not.toContain("peer0.org1.example.com");
-  expect(await withAccepted(stack.name, ["empty-start:peers-Org1"], rebuild)).toMatchObject({ code: 0 });
+  await stack.consortium(...rebuild, ...accept, "--yes");
   expect((await balances(stack)).map(({ A }) => A)).toEqual([10, 10, 10]);
   await stack.up("--expect-no-changes");
 });

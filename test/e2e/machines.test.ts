@@ -266,12 +266,11 @@ test("a machine that was deleted outside Pulumi is rebuilt at another address", 
   await underLoad("rebuild", async () => {
     await cloud.delete("s3");
     cloud.usesNewAddresses = true;
-    await shell("npx consortium recover server s3 --yes");
-    const orderer = "npx consortium recover node orderer2.example.com --stack cloud";
-    const peer = "npx consortium recover node foo27.org5.example.com --stack cloud";
-    await expect(up()).rejects.toThrow(orderer);
-    expect(await shell(`! ${orderer} --yes`)).toContain(peer);
-    await shell(`${peer} --yes`);
+    const rebuild = "npx consortium recover node server:s3 --stack cloud";
+    expect(await shell("! npx consortium status")).toContain("if its machine has a new address");
+    expect(await shell("npx consortium recover server s3 --yes")).toContain(`Next: ${rebuild}`);
+    expect(await shell("! npx consortium status")).toContain(`Next: ${rebuild}`);
+    expect(await shell(`${rebuild} --yes`)).toContain("foo27.org5.example.com is rebuilt");
     await up();
   });
   await shell("npx consortium status");

@@ -7,14 +7,16 @@ import { bootstrapMarkersIn, readStoredState } from "../records/stored-state.js"
 import { acceptedIn, acceptVariable } from "../risks.js";
 import type { GateQuorum } from "../specs.js";
 
-const idOf = (name: string) => `empty-start:${name}`;
+/** Returns the ID that lets a quorum, or the services of an owner, start without their data. */
+export const emptyStartId = (name: string) => `empty-start:${name}` as const;
 
 /** Checks whether the operator lets a quorum, or the services of an owner, start without their data. */
-export const mayStartEmpty = (stack: string, name: string): boolean => acceptedIn(stack).includes(idOf(name));
+export const mayStartEmpty = (stack: string, name: string): boolean =>
+  acceptedIn(stack).includes(emptyStartId(name));
 
 /** Returns the remedies. The acceptance includes the earlier ones, because one update may need several. */
 export function emptyStartRemedies(stack: string, names: readonly string[]): string[] {
-  const ids = new Set([...acceptedIn(stack), ...names.map(idOf)]);
+  const ids = new Set([...acceptedIn(stack), ...names.map(emptyStartId)]);
   return [
     'To restore the data, see "Restore one service" in docs/guides/disaster-recovery.md.',
     `To start without it, run the command again with ${acceptVariable}=${stack}:${[...ids].join(",")}`,

@@ -8,7 +8,7 @@ First, edit the stack file in one of these ways:
 
   - Assign the server's services to other servers, or delete them.
   - To use a replacement machine, set hostKey to the new machine's key. Keep the server's name and address.
-  - If your program creates the machine, edit nothing. The next pulumi up deletes it and creates a new one.
+  - If your program creates the machine, edit nothing. The next command deletes it and creates a new one.
 
 The command backs up the Pulumi state. It then removes the server's resources, and the steps that depend on them, from
 the state. It does not modify the server's disks.
@@ -21,7 +21,7 @@ The command fails if:
   - the server has protected volumes or data without a replica, and --accept data-loss is missing
 
 Afterwards, run the command that it prints. On a replacement machine, that is npx consortium recover node server:NAME,
-which rebuilds its nodes from the others. See docs/guides/recovery.md.
+which rebuilds its nodes from the others, or the restore of a service that has no replica. See docs/guides/recovery.md.
 
 Examples:
   npx consortium recover server k4 --stack prod --dry-run

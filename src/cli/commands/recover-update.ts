@@ -20,7 +20,8 @@ On Kubernetes, only steps 3 and 6 are needed, because the next update adopts orp
 
 The command fails if the state predates the network's last update. See "Stale state" in docs/guides/recovery.md.
 
-Before you run this command, make sure that no other Pulumi process is using the stack. It prints the next command.
+The command is refused while it finds an update running. It can rule one out only if the backend is a directory and the
+update ran on this machine. Otherwise, first make sure that no Pulumi process is using the stack. It prints the next command.
 
 Examples:
   npx consortium recover update --stack dev

@@ -150,9 +150,13 @@ dev is hibernated since 2026-01-02T03:04:05.000Z by anna@desk; wake it with: npx
   expect([hibernated, worse, { ...hibernated, healthy: true }].map(exitStatusOf)).toEqual([3, 1, 0]);
 });
 
-test("during an update, the advice is to wait", () => {
-  const updating = { ...report, next: ["npx consortium recover update"], isUpdating: true } as const;
-  expect(statusText(updating)).toContain(
-    "Next: wait for the update that is running. Only if it was killed, run npx consortium recover update",
-  );
+test.each([
+  { state: "running", advice: "(process 7 of ann@desk) is running. Wait until it has ended" },
+  { state: "killed", advice: "(process 7 of ann@desk) was killed\nNext: npx consortium recover update" },
+  { state: "unknown", advice: "\nOnly if it was killed, run npx consortium recover update --stack dev" },
+] as const)("the advice for an update that is $state", ({ state, advice }) => {
+  const update = { state, holder: "process 7 of ann@desk" };
+  const text = statusText({ ...report, next: ["npx consortium recover update"], update });
+  expect(text).toContain(advice);
+  expect(text.includes("Next:")).toBe(state === "killed");
 });

@@ -1,3 +1,4 @@
+import type { StackReport } from "../../operations/inspect/unfinished.js";
 import { sizeText } from "../../operations/text/size.js";
 import { type Cell, type Paint, plain, table } from "../../operations/text/table.js";
 import { formatDuration } from "../../runtime/progress.js";
@@ -7,10 +8,7 @@ import type { CertificateStatus, StatusReport } from "../../topology/health/stat
 import { byName } from "../../topology/plan/names.js";
 
 /** Formats the report as text: services, quorums, ledgers, disks, certificates, then findings. */
-export function statusText(report: StatusReport, paint: Paint = plain): string {
-  const condition = report.isUpdating
-    ? "wait for the update that is running. Only if it was killed, run "
-    : "";
+export function statusText(report: StackReport, paint: Paint = plain): string {
   const blocks = [
     services(report, paint),
     [...networkStatusRules.flatMap(({ lines }) => lines(report)), ...certificates(report.certificates)].map(
@@ -26,15 +24,28 @@ export function statusText(report: StatusReport, paint: Paint = plain): string {
       `  action: ${action}`,
     ]),
     report.skippedChecks.map((what) => sanitize(`not shown: ${what}`)),
-    (report.hibernated ? [] : (report.next ?? []))
-      .slice(0, 1)
-      .map((command) => sanitize(`Next: ${condition}${command}`)),
+    advice(report).map(sanitize),
     [verdict(report, paint)],
   ];
   return `${blocks
     .filter((block) => block.length > 0)
     .map((block) => block.join("\n"))
     .join("\n\n")}\n`;
+}
+
+function advice({ stack, update, hibernated, next = [] }: StackReport): string[] {
+  const command = hibernated ? [] : next.slice(0, 1).map((one) => `Next: ${one}`);
+  if (!update) return command;
+  const run = `An update or destroy${update.holder ? ` (${update.holder})` : ""}`;
+  const lines = {
+    running: [`${run} is running. Wait until it has ended, and run this command again`],
+    killed: [`${run} was killed`, ...command],
+    unknown: [
+      `${run} has not ended, and this machine cannot tell whether it still runs. Check that where it was started.`,
+      `Only if it was killed, run npx consortium recover update --stack ${stack}`,
+    ],
+  };
+  return lines[update.state];
 }
 
 function services({ services: rows }: StatusReport, paint: Paint): string[] {

@@ -10,9 +10,11 @@ import { createRuntime } from "../../runtime/create-runtime.js";
 import { sleep } from "../../runtime/poll.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { withVolumes } from "../../runtime/volume.js";
-import { hasPendingOperations, outputsOf, type StateExport } from "../../state/export.js";
+import { outputsOf, type StateExport } from "../../state/export.js";
+import type { Journal } from "../../state/journal.js";
 import { isDeclarative } from "../../state/phases.js";
 import { emptyStatus, statusIn } from "../../state/status.js";
+import { isUpdateUnfinished } from "../../topology/changes/deployed.js";
 import { channelsOf } from "../../topology/health/availability/channels.js";
 import { highestOf, networkStatusRules, statusOf } from "../../topology/health/status/evaluate.js";
 import type { Observation, ObservedQuorum } from "../../topology/health/status/observed.js";
@@ -26,10 +28,21 @@ import { quorumWithClient } from "../command-context.js";
 import type { CommandHooks, QuorumClients } from "../command-hooks.js";
 import { externalAccessFindings } from "../kubernetes/external-access.js";
 import { commandHooks, readQuorumClients } from "../networks.js";
+import { lostServices, unreplicatedText } from "../recovery/lost-services.js";
 import { exportState, type StackRef } from "../stack/stack-ref.js";
+import { observeUpdate } from "../stack/state-lock.js";
 import { operationsOf } from "../target.js";
 import { notificationFindings } from "./notifications.js";
-import { destroyFindings, recommendedCommands, unfinishedWork } from "./unfinished.js";
+import { addressFindings } from "./ssh-addresses.js";
+import {
+  destroyFindings,
+  type InspectedStack,
+  isInterrupted,
+  recommendedCommands,
+  type StackReport,
+  unfinishedWork,
+  untrackedFindings,
+} from "./unfinished.js";
 
 /** Timeout for reading the stack outputs, which runs in parallel with the server queries. */
 const outputSeconds = 60;
@@ -39,7 +52,7 @@ export function collectStatus(
   stackRef: StackRef,
   plan: Plan,
   services: readonly PlannedService[],
-): Promise<StatusReport> {
+): Promise<StackReport> {
   return ConnectionPool.during(async (connections) => {
     const runtime = createRuntime(connections);
     const inspected = operationsOf(plan).inspect(connections, services, [
@@ -96,26 +109,48 @@ export function collectStatus(
       unreachable: { ...connections.unreachable, ...servers.unreachable },
       now: new Date(),
     };
-    const unfinished = unfinishedWork(stackRef, plan, await state, journal);
-    const inProgress = unfinished
-      .filter(({ phase }) => phase !== "hibernated")
-      .map(
-        ({ kind, message }): StatusFinding => ({
-          level: isDeclarative({ kind }) ? "warn" : "bad",
-          subject: kind,
-          message,
-        }),
-      );
-    const findings = [...inProgress, ...examined.flat(), ...called.flatMap((one) => one.findings ?? [])];
-    const report = statusOf(plan, services, observation, findings);
-    const next = await recommendedCommands(
-      { stackRef, plan, state: await state, journal, connections },
-      report,
-      unfinished,
+    const findings = [...examined.flat(), ...called.flatMap((one) => one.findings ?? [])];
+    return withProgress({ stackRef, plan, state: await state, journal, connections }, observation, (more) =>
+      statusOf(plan, services, observation, [...more, ...findings]),
     );
-    const isUpdating = await state.then((known) => known && hasPendingOperations(known));
-    return { ...report, unfinished, next, ...(isUpdating && { isUpdating }) };
   }, failFast);
+}
+
+/** Completes a report with what is in progress, and with the commands that lead to health. */
+async function withProgress(
+  inspected: InspectedStack & { readonly journal: Journal | undefined },
+  observation: Observation,
+  evaluate: (findings: readonly StatusFinding[]) => StatusReport,
+): Promise<StackReport> {
+  const { stackRef, plan, state, journal } = inspected;
+  const status = state ? statusIn(state) : emptyStatus;
+  const unfinished = unfinishedWork(stackRef, plan, state, journal);
+  const untracked = untrackedFindings(plan, status, observation);
+  const needsRepair = state !== undefined && (untracked.length > 0 || isInterrupted(state, journal));
+  // Reading the lock starts Pulumi again, which the status of an idle network need not wait for.
+  const mayBeLocked =
+    needsRepair || unfinished.length > 0 || isUpdateUnfinished(status) || status.isPartlyDestroyed;
+  const update = state && mayBeLocked ? await observeUpdate(stackRef, state, needsRepair) : undefined;
+  const inProgress = unfinished
+    .filter(({ phase }) => phase !== "hibernated")
+    .map(
+      ({ kind, message }): StatusFinding => ({
+        level: isDeclarative({ kind }) ? "warn" : "bad",
+        subject: kind,
+        message,
+      }),
+    );
+  const lost = lostServices(plan, status).unreplicated.map(
+    (one): StatusFinding => ({ level: "bad", subject: one.name, message: unreplicatedText(one) }),
+  );
+  const findings = [
+    ...inProgress,
+    ...lost,
+    ...addressFindings(plan, status, observation, stackRef.stack),
+    ...(update?.state === "running" ? [] : untracked),
+  ];
+  const report = { ...evaluate(findings), unfinished, ...(update && { update }) };
+  return { ...report, next: await recommendedCommands(inspected, report, unfinished) };
 }
 
 function runs({ server, container }: PlannedService, { servers }: Pick<Observation, "servers">): boolean {

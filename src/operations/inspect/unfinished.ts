@@ -7,19 +7,24 @@ import { restoreIn } from "../../state/in-progress.js";
 import type { Journal } from "../../state/journal.js";
 import { unfinishedIn, unfinishedText } from "../../state/journal.js";
 import { isDeclarative, type OperationKind, type PhaseName } from "../../state/phases.js";
-import { networkOf, type Status, statusIn } from "../../state/status.js";
+import { emptyStatus, networkOf, type Status, statusIn } from "../../state/status.js";
 import { isUpdateUnfinished } from "../../topology/changes/deployed.js";
 import { ledgerMoves, staysOnServer } from "../../topology/changes/ledger-moves.js";
+import type { Observation } from "../../topology/health/status/observed.js";
 import type { StatusFinding, StatusReport, UnfinishedWork } from "../../topology/health/status/report.js";
 import { quorumRulesOf } from "../../topology/networks.js";
 import { type Plan, workloadName } from "../../topology/plan/model/plan.js";
 import type { PlannedQuorum } from "../../topology/plan/model/quorum.js";
 import type { PlannedService } from "../../topology/plan/model/service.js";
+import { groupedBy } from "../../topology/plan/services-on.js";
 import { readStopped } from "../backup/backup-records.js";
 import type { CommandContext } from "../command-context.js";
 import { lostMembers } from "../command-context.js";
 import { commandHooks } from "../networks.js";
-import type { StackRef } from "../stack/stack-ref.js";
+import { afterLostServers, awaitsRestore } from "../recovery/lost-services.js";
+import { loadPlan, type StackRef } from "../stack/stack-ref.js";
+import type { ObservedUpdate } from "../stack/state-lock.js";
+import { movedServers } from "./ssh-addresses.js";
 
 /** Returns the journal's unfinished entries, followed by the moves and rotations that `pulumi up` has yet to complete. */
 export function unfinishedWork(
@@ -64,6 +69,27 @@ export function destroyFindings({ stack }: Plan, status: Status): StatusFinding[
   ];
 }
 
+/** Reports the containers that `pulumi up` refuses to create, because they exist. A destroy first removes them from the state. */
+export function untrackedFindings(
+  { services, servers: hosts }: Plan,
+  { networkId, workloads }: Status,
+  { servers }: Pick<Observation, "servers">,
+): StatusFinding[] {
+  const names = services
+    .filter(({ server }) => networkId !== undefined && hosts.some(({ name }) => name === server))
+    .filter(({ container }) => !workloads.has(container))
+    .filter(({ server, container }) => servers[server]?.containers.some(({ name }) => name === container))
+    .map(({ name }) => name);
+  const message = `an update or destroy has not finished, and the state lacks the containers of ${names.join(", ")}. To keep the network, they must be recreated with their data; to finish a destroy, run it again`;
+  return names.length > 0 ? [{ level: "bad", subject: "state", message }] : [];
+}
+
+/** Checks whether a state lacks what a run has written to the servers, or has operations that it has not finished. */
+export function isInterrupted(state: StateExport, journal: Journal | undefined): boolean {
+  const isBehind = networkOf(state) !== undefined && (journal?.serial ?? 0) > statusIn(state).journal.serial;
+  return hasPendingOperations(state) || isBehind;
+}
+
 /** Returns the members whose planned volume is not the one with their data. */
 export function uncopiedLedgers(plan: Plan, status: Status): string[] {
   return ledgerMoves(plan, status)
@@ -85,19 +111,28 @@ export function withRevokedKeys(plan: Plan, status: Status): string[] {
   return plan.services.filter(hasRevokedKey).map(({ name }) => name);
 }
 
-interface InspectedStack extends Pick<CommandContext, "plan" | "connections"> {
+/** The report of `status`. */
+export interface StackReport extends StatusReport {
+  /** Set if a run of Pulumi has not ended. `next` is empty unless that run was killed. */
+  readonly update?: ObservedUpdate;
+}
+
+export interface InspectedStack extends Pick<CommandContext, "plan" | "connections"> {
   readonly stackRef: StackRef;
   readonly state: StateExport | undefined;
-  readonly journal: Journal | undefined;
 }
 
 /** Returns the commands that lead to a healthy network, the most urgent first. */
 export async function recommendedCommands(
-  { stackRef, plan, state, journal, connections }: InspectedStack,
-  report: StatusReport,
+  { stackRef, plan, state, connections }: InspectedStack,
+  report: StackReport,
   unfinished: readonly UnfinishedWork[],
 ): Promise<string[]> {
-  const { services, findings } = report;
+  const { services, findings, update } = report;
+  if (update && update.state !== "killed") return [];
+  // Any repair could remove containers whose keys the state has lost.
+  const [destroyed] = state ? destroyFindings(plan, statusIn(state)) : [];
+  if (destroyed) return [`${destroyed.next} --stack ${stackRef.stack}`];
   const having = (...alarms: string[]) =>
     services.filter(({ alarm = "" }) => alarms.includes(alarm)).map(({ service }) => service);
   // A compromised node must not start with its old key. The update starts it.
@@ -117,17 +152,18 @@ export async function recommendedCommands(
     (name) => !revoked.includes(name) && losses.every(({ lost }) => !lost.includes(name)),
   );
   const missing = having("create-failed", "volume-emptied");
-  const rebuilds = network
-    ? losses.flatMap(({ planned, lost }) => rebuildCommands(planned, report, lost, missing))
-    : [];
-  const on = (commands: readonly (string | false)[]) =>
+  const replaced = await afterReplacement(stackRef, state ? statusIn(state) : emptyStatus);
+  const recoveries = network ? losses.flatMap((loss) => quorumRecovery(loss, report, missing)) : [];
+  const rebuildable = losses.filter((loss) => quorumRecovery(loss, report, missing).length === 0);
+  const rebuilds = [
+    ...recoveries,
+    ...(replaced.repair ? [replaced.repair] : []),
+    ...rebuildCommands(rebuildable),
+  ];
+  const on = (commands: readonly (string | false | undefined)[]) =>
     commands.flatMap((one) => (one ? `${one} --stack ${stackRef.stack}` : []));
   const continuing = (byUpdate: boolean) =>
     unfinished.filter((one) => isDeclarative(one) === byUpdate).map(({ next }) => next);
-  const needsRepair =
-    state !== undefined &&
-    (hasPendingOperations(state) ||
-      (network !== undefined && (journal?.serial ?? 0) > statusIn(state).journal.serial));
   // A backup repairs nothing, so it must not look like the next step during a fault.
   const isOnlyBackupDue =
     findings.some(({ alarm }) => alarm === "backup-overdue") &&
@@ -136,8 +172,10 @@ export async function recommendedCommands(
     findings.some(({ alarm }) => alarm === "revocation-not-in-force") &&
     rebuilds.length + missing.length === 0;
   const all = [
-    ...on([needsRepair && "npx consortium recover update"]),
+    ...on([update && "npx consortium recover update", replaced.awaited]),
     ...continuing(false),
+    // A refresh, as in every rebuild, would connect to the old address.
+    ...on([state !== undefined && movedServers(plan, statusIn(state)).length > 0 && "pulumi up"]),
     // `service start` publishes lost revocations too, and an update does not start stopped nodes.
     ...on([isAccepting && stopped.length === 0 && "pulumi up"]),
     ...on([
@@ -145,6 +183,7 @@ export async function recommendedCommands(
       ...rebuilds,
       missing.length > 0 && "pulumi up --refresh",
       ...findings.flatMap(({ next }) => next ?? []),
+      replaced.update,
       having("certificate-rejected").length > 0 && "pulumi up",
       state !== undefined && isUpdateUnfinished(statusIn(state)) && "pulumi up",
     ]),
@@ -154,15 +193,39 @@ export async function recommendedCommands(
   return [...new Set(all)];
 }
 
+/** Returns the command that follows `recover server`. The deployed plan lacks the replacement, so this reads the stack file. */
+async function afterReplacement(stackRef: StackRef, status: Status) {
+  if (status.forgottenServers.length === 0) return {};
+  const plan = await loadPlan(stackRef).catch(() => undefined);
+  if (!plan) return { repair: "npx consortium validate" };
+  const command = afterLostServers(plan, status);
+  if (awaitsRestore(plan, status)) return { awaited: command };
+  return command === "pulumi up" ? { update: command } : { repair: command };
+}
+
+/** The members of a quorum whose data is gone. */
+interface Loss {
+  readonly planned: PlannedQuorum;
+  readonly lost: readonly string[];
+}
+
+/** Rebuilds the members of one server together, because the update for one would stop at the next. */
+function rebuildCommands(losses: readonly Loss[]): string[] {
+  const members = losses.flatMap(({ planned, lost }) =>
+    planned.members.filter(({ name }) => lost.includes(name)),
+  );
+  return [...groupedBy(members, ({ server }) => server)].map(
+    ([server, [first, second]]) => `npx consortium recover node ${second ? `server:${server}` : first?.name}`,
+  );
+}
+
 /**
- * Returns the commands that rebuild a quorum's members, or recover the quorum if it is lost.
- * @param lost the members whose data is gone
+ * Returns the commands that recover a quorum, if it is lost.
  * @param missing the services whose container is absent, or whose volume was emptied
  */
-function rebuildCommands(
-  planned: PlannedQuorum,
+function quorumRecovery(
+  { planned, lost }: Loss,
   { quorums, heights }: StatusReport,
-  lost: readonly string[],
   missing: readonly string[],
 ): string[] {
   const isLost = (quorums.find(({ name }) => name === planned.name)?.tolerates ?? 0) < 0;
@@ -174,8 +237,7 @@ function rebuildCommands(
     .filter((name) => !lost.includes(name))
     .sort((a, b) => blocksOf(b) - blocksOf(a));
   const recovery = isLost && survivor && quorumRulesOf(planned.kind).recovery?.(survivor);
-  const update = "pulumi up --refresh";
+  if (!recovery) return [];
   // With all data present, recreating the containers may restore the quorum.
-  if (recovery) return lost.length > 0 ? [recovery] : [update, recovery];
-  return lost.map((name) => `npx consortium recover node ${name}`);
+  return lost.length > 0 ? [recovery] : ["pulumi up --refresh", recovery];
 }

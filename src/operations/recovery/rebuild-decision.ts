@@ -2,8 +2,6 @@ import { downMembers, isBroken, isUp } from "../../topology/health/quorum/health
 import { heightsOf, heightsOfOthers } from "../../topology/health/quorum/heights.js";
 import { lossWithout } from "../../topology/health/quorum/may-restart.js";
 import type { Health, Quorum } from "../../topology/health/quorum/rules.js";
-import type { Plan } from "../../topology/plan/model/plan.js";
-import type { PlannedService } from "../../topology/plan/model/service.js";
 import type { Refusal } from "../operation.js";
 
 /** The observed state of a member that is to be rebuilt. */
@@ -135,11 +133,4 @@ export function missingLedgers(quorum: Quorum, health: Health, name: string): re
   const own = heightsOf(health, name);
   const missing = Object.keys(heightsOfOthers(health, name)).filter((ledger) => !(ledger in own));
   return [...new Set([...missing, ...(health.rules.voteless?.(member, health) ?? [])])].sort();
-}
-
-/** Returns a server's members whose quorum also has members elsewhere, from which they can be rebuilt. */
-export function rebuildableOn({ quorums }: Pick<Plan, "quorums">, server: string): PlannedService[] {
-  return quorums
-    .filter(({ members }) => members.some((one) => one.server !== server))
-    .flatMap(({ members }) => members.filter((one) => one.server === server));
 }

@@ -3,6 +3,7 @@ import { interactiveDialPolicy, isUnreachable } from "../../runtime/connection-p
 import type { Host } from "../../runtime/host.js";
 import { limits } from "../../runtime/limits.js";
 import { messageOf, SshError } from "../../runtime/ssh/errors.js";
+import { pendingHostKey } from "../../runtime/ssh/host-key.js";
 import type { DialPolicy, SshTarget } from "../../runtime/ssh/index.js";
 import { dial } from "../../runtime/ssh/index.js";
 import type { RemovedResource } from "../../state/edits.js";
@@ -11,9 +12,9 @@ import type { StateExport } from "../../state/export.js";
 import { unfinishedIn } from "../../state/journal.js";
 import { statusIn } from "../../state/status.js";
 import { unreplicatedOn } from "../../topology/changes/deployed.js";
-import { type Plan, workloadName } from "../../topology/plan/model/plan.js";
+import type { Plan } from "../../topology/plan/model/plan.js";
+import type { PlannedServer } from "../../topology/plan/model/server.js";
 import {
-  cliCommand,
   type OperationRequest,
   operation,
   type Procedure,
@@ -25,7 +26,7 @@ import type { StackRef } from "../stack/stack-ref.js";
 import { editState, exportState, requireServerTarget } from "../stack/stack-ref.js";
 import { saveStateBackup, stateBackupPath } from "../stack/state-backup.js";
 import { joinLines, listText } from "../text/lines.js";
-import { rebuildableOn } from "./rebuild-decision.js";
+import { afterLostServers, lostServices, unreplicatedText } from "./lost-services.js";
 
 const lostNode =
   "If a Kubernetes node is lost, run kubectl delete node NAME, then npx consortium recover node SERVICE --with-data";
@@ -85,20 +86,16 @@ interface LostServer extends RecoverServerRequest {
   readonly removed: readonly RemovedResource[];
 }
 
-/** Returns the command that brings a forgotten server's services back. An update would stop at their empty volumes. */
-function nextCommand({ state, server, machine }: LostServer, stackRef: StackRef, plan: Plan): string {
-  const status = statusIn(state);
-  const members = rebuildableOn(plan, server);
-  const canRebuild =
-    machine === undefined &&
-    members.length > 0 &&
-    members.every((one) => status.workloads.has(workloadName(plan, one)));
-  return (
-    unfinishedIn(status.journal)[0]?.next ??
-    (canRebuild
-      ? cliCommand(stackRef, `recover node server:${server}`)
-      : `pulumi up --stack ${stackRef.stack}`)
-  );
+/** Names the data that has no replica, and the command that brings the server's services back. */
+function adviceAfter({ state, server, machine }: LostServer, { stack }: StackRef, planned: Plan) {
+  const status = statusIn(forgetServer(state, server).state);
+  const pending = (one: PlannedServer) => ({ ...one, ssh: { ...one.ssh, hostKey: pendingHostKey } });
+  const servers = planned.servers.map((one) => (one.name === server && machine ? pending(one) : one));
+  const plan = { ...planned, servers };
+  const command = afterLostServers(plan, status);
+  const first = unfinishedIn(status.journal)[0]?.next ?? (command && `${command} --stack ${stack}`);
+  const lines = lostServices(plan, status).unreplicated.map(unreplicatedText);
+  return { first, lines: first ? [...lines, `Next: ${first}`] : lines };
 }
 
 function recoverServerProcedure(
@@ -119,7 +116,7 @@ function recoverServerProcedure(
     lost.machine === undefined
       ? []
       : [
-          `the next pulumi up deletes machine ${lost.machine} with its disks, if it still exists, and creates a new one`,
+          `the next command deletes machine ${lost.machine} with its disks, if it still exists, and creates a new one`,
         ];
   const run = () => {
     report.backup = saveStateBackup(stateBackupPath(stackRef, `forget-${server}`), state);
@@ -134,16 +131,11 @@ function recoverServerProcedure(
     audit: { server, resources: resources.length },
     lease: reachableQuorums,
     phases: [{ name: "edit-state", run }],
-    finish: async () => ({
-      text: joinLines(
-        `Removed ${server} from the state. Backup of the previous state: ${report.backup}`,
-        (lost.unreplicated ?? []).map(
-          (name) =>
-            `${name} has no replica, so the next command stops at it. See "Services without a replica" in docs/guides/recovery.md`,
-        ),
-        `Next: ${nextCommand(lost, stackRef, plan)}`,
-      ),
-    }),
+    async finish() {
+      const { first, lines } = adviceAfter(lost, stackRef, plan);
+      const removal = `Removed ${server} from the state. Backup of the previous state: ${report.backup}`;
+      return { text: joinLines(removal, lines), ...(first && { first }) };
+    },
   };
 }
 

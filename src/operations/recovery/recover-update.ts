@@ -5,7 +5,7 @@ import { rootShell } from "../../runtime/shell.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { retainImagesInUse, withoutPendingOperations } from "../../state/edits.js";
 import type { StateExport } from "../../state/export.js";
-import { limitedTo } from "../../state/export.js";
+import { hasPendingOperations, limitedTo } from "../../state/export.js";
 import { unfinishedIn, withJournal } from "../../state/journal.js";
 import type { PhaseName } from "../../state/phases.js";
 import { networkOf, statusIn } from "../../state/status.js";
@@ -15,11 +15,18 @@ import type { Labelled } from "../inspect/labelled.js";
 import { listLabelled, removeLabelled } from "../inspect/labelled.js";
 import type { Orphans } from "../inspect/orphans.js";
 import { orphans } from "../inspect/orphans.js";
-import { type OperationPhase, type OperationRequest, operation, reachableQuorums } from "../operation.js";
+import {
+  type OperationPhase,
+  type OperationRequest,
+  operation,
+  Refused,
+  reachableQuorums,
+} from "../operation.js";
 import { acceptStaleState, readCurrentState } from "../stack/current-state.js";
 import { callBackend, streamPulumi } from "../stack/pulumi.js";
 import type { StackRef } from "../stack/stack-ref.js";
 import { editState, exportState } from "../stack/stack-ref.js";
+import { observeUpdate } from "../stack/state-lock.js";
 import { joinLines, listText } from "../text/lines.js";
 
 /** Cleans up after a killed update. Any operation may have run that update. */
@@ -27,6 +34,11 @@ export const recoverUpdateOperation = operation("recover update", {
   async observe({ stackRef, observed, context: { plan }, accepted }: OperationRequest) {
     const isStale = accepted.includes("stale-state");
     const state = await (isStale ? exportState(observed) : readCurrentState(observed, plan));
+    const update = await observeUpdate(stackRef, state, hasPendingOperations(state));
+    if (update?.state === "running")
+      throw new Refused(
+        `an update or destroy is running${update.holder ? ` (${update.holder})` : ""}. Wait for it, or end it first`,
+      );
     const listed = await Promise.allSettled(
       plan.servers.map((one) => Promise.all(kinds.map((kind) => listLabelled(kind, stackRef.label, [one])))),
     );

@@ -5,7 +5,7 @@ import { throwOnErrors } from "../../config/load.js";
 import { logProgress, logWarning } from "../../runtime/scope.js";
 import type { StateExport } from "../../state/export.js";
 import { limitedTo, versionOf } from "../../state/export.js";
-import type { UpdateMode } from "../../state/journal.js";
+import { type UpdateMode, unfinishedIn } from "../../state/journal.js";
 import { type Status, statusIn } from "../../state/status.js";
 import type { PreviewStep } from "../../state/targets.js";
 import { excludedUrns, volumeTargets } from "../../state/targets.js";
@@ -15,6 +15,7 @@ import type { Plan } from "../../topology/plan/model/plan.js";
 import type { PlannedService } from "../../topology/plan/model/service.js";
 import { isMonitoringOnly } from "../../topology/plan/monitoring/roles.js";
 import { UsageError } from "../errors.js";
+import { movedServers } from "../inspect/ssh-addresses.js";
 import { commandHooks } from "../networks.js";
 import { type OperationPhase, type OperationRequest, type Refusal, Refused } from "../operation.js";
 import { undeployedSources } from "../stack/pending-builds.js";
@@ -89,6 +90,12 @@ export async function stackToRepair(
     if (accepted.includes("pending-changes") || isReverted(given, status))
       throwOnErrors(given.label, genesisConflicts(plan, status));
     throwOnErrors(given.label, await updateErrors(given, state));
+    const moved = movedServers(plan, status).map(({ name, message }) => ({
+      message: `${name}: ${message}`,
+      next: `pulumi up --stack ${given.stack}`,
+    }));
+    // No other update is possible during an operation.
+    if (moved.length > 0 && unfinishedIn(status.journal).length === 0) throw new Refused(moved);
     const stackRef = limitedTo(state, given);
     const needed = withQuorums(plan, repaired);
     const servers = plan.servers.filter(({ name }) => needed.some(({ server }) => server === name));
