@@ -17,6 +17,7 @@ import { overlapScenarios } from "./random/overlap-scenarios.js";
 import { randomPartners } from "./random/partners.js";
 import type { Scenario } from "./scenario.js";
 import { addressChanged } from "./scenarios/addresses.js";
+import { adviceFollowed } from "./scenarios/advice.js";
 import { backupScenarios } from "./scenarios/backup.js";
 import { badDay, diskLostInRotation } from "./scenarios/bad-day.js";
 import { bftChanged } from "./scenarios/bft.js";
@@ -42,6 +43,7 @@ import { monitoringScenarios } from "./scenarios/monitoring.js";
 import { kubernetesMonitored } from "./scenarios/monitoring-kubernetes.js";
 import { networkDiffers } from "./scenarios/network-differs.js";
 import { ledgersReturned, peerReturned, restoreRevoked } from "./scenarios/older-ledgers.js";
+import { onlyCopyLost } from "./scenarios/only-copy-lost.js";
 import { ownKeys } from "./scenarios/own-keys.js";
 import { ownRoot } from "./scenarios/own-root.js";
 import { persistence } from "./scenarios/persistence.js";
@@ -70,6 +72,7 @@ export const scenarios: readonly Scenario[] = [
   peerRemoved,
   raftOrdererMoved,
   serverReplaced,
+  onlyCopyLost,
   raftChanged,
   addressChanged,
   ...randomFabric,
@@ -79,6 +82,7 @@ export const scenarios: readonly Scenario[] = [
   diskLostInRotation,
   badDay,
   silentFaults,
+  adviceFollowed,
   blockDamaged,
   privateDataRestored,
   localRepairs,

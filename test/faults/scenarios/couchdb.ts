@@ -12,7 +12,7 @@ const peer = "bar.org5.example.com";
 const database = `couchdb-${peer}`;
 
 /** Queries the peer's CouchDB with the peer's credentials, which never leave the host. */
-async function queryCouchdb(
+export async function queryCouchdb(
   testEnv: TestEnvironment,
   method: "GET" | "PUT" | "DELETE",
   path: string,
