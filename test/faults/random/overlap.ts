@@ -214,8 +214,11 @@ export async function runOverlapping(
     note("heal", (await heal(stack)).join("; "));
     await load.waitForCommits(5, 180);
     await afterRound?.();
-    if (faultName === stack.latentFault) await runToSuccess(stack, createBackup);
-    for (const result of backups.length > 0 ? await rehearseBackups(stack, findings) : [])
+    const isLatent = faultName === stack.latentFault;
+    if (isLatent) await runToSuccess(stack, createBackup);
+    for (const result of isLatent || lines.includes(createBackup)
+      ? await rehearseBackups(stack, findings)
+      : [])
       findings.note(`after step ${rows.length}, the rehearsal of backup ${result}`);
   }
   findings.detail({ title: `Steps of seed ${seed}`, header: ["", "step", "outcome"], rows });

@@ -74,7 +74,7 @@ export async function clusterDisks({ stack }: TestEnvironment): Promise<FindMach
 }
 
 /** Thaws a disk even if the test is killed, because nothing can end a process that writes to a frozen one. */
-const thawSeconds = 400;
+const thawSeconds = 600;
 
 export const damagedBlock = "damage an old block of";
 
