@@ -107,9 +107,15 @@ test("status rebuilds the lost members of one server together", async () => {
   expect((await realStatus(stack)).next?.[0]).toBe("npx consortium recover node server:o3 --stack dev");
 });
 
+test("after the loss of all machines, it only creates them, and succeeds", async () => {
+  const stack = withLostMachine(withReplacedServer());
+  forget(stack, [...stack.plan.services]);
+  expect(await stack.expectSuccess("recover node server:*")).toContain("the machines are ready");
+  expect(stack.effects.all).toEqual(["up to the machines"]);
+});
+
 /** Leaves the state as `recover server o3` does. */
-function forget(stack: FakeStack): void {
-  const lost = stack.plan.services.filter(({ server }) => server === "o3");
+function forget(stack: FakeStack, lost = stack.plan.services.filter(({ server }) => server === "o3")): void {
   deploy(stack);
   const resources = stack.resources.filter(({ urn }) =>
     ["o3", ...lost.map(({ container }) => container)].every((name) => !urn.endsWith(`::${name}`)),

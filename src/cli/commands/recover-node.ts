@@ -92,11 +92,14 @@ function onNewMachines(
     const current = await resolveStack({ stack, cwd, ...(configFile && { configFile }) });
     return withCommandContext(current, async (booted): Promise<Outcome> => {
       const status = statusIn(await exportState(current));
-      const command =
-        lostServices(booted.plan, status).members.length === 0 && afterLostServers(booted.plan, status);
-      if (command) {
-        const next = `${command} --stack ${stack}`;
-        return { report: { ...report, done: true, next: [next] }, notice: `Next: ${next}\n` };
+      if (lostServices(booted.plan, status).members.length === 0) {
+        const command = afterLostServers(booted.plan, status);
+        const next = command ? [`${command} --stack ${stack}`] : [];
+        const notice = joinLines(
+          "the machines are ready",
+          next.map((one) => `Next: ${one}`),
+        );
+        return { report: { ...report, done: true, next }, notice };
       }
       const planned = await planOperation(recoverNodeOperation, args, {
         ...invocation,
