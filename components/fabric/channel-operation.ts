@@ -33,7 +33,7 @@ export type ChannelOperation = <Type extends ResourceType>(
   action: Type,
   by: ChannelOrganization,
   spec: Inputs<Omit<SpecOf<Type>, "adminContext" | "channel">>,
-  dependsOn: readonly pulumi.Resource[],
+  dependsOn: readonly pulumi.Resource[] | Promise<pulumi.Resource[]>,
 ) => ActionResource<Type>;
 
 /**
@@ -49,7 +49,7 @@ export function channelOperations(channel: string, parent: pulumi.Resource): Cha
         spec: { adminContext, channel, ...spec, isAbsent },
         secrets: adminOf(pki),
       } as unknown as ActionArgs<typeof action>,
-      { parent, dependsOn: [...dependsOn] },
+      { parent, dependsOn: dependsOn instanceof Promise ? dependsOn : [...dependsOn] },
     );
 }
 

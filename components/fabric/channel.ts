@@ -1,5 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import { chaincodeServer } from "../../src/actions/fabric/chaincode/servers.js";
+import { serverOf } from "../../src/actions/gates/member.js";
 import { hasSystemChannel } from "../../src/protocols/fabric/consensus-traits.js";
 import { emptyStatus } from "../../src/state/status.js";
 import type { AnchorRevisions } from "../../src/topology/fabric/changes/managed.js";
@@ -12,9 +13,10 @@ import { fabricAvailability } from "../../src/topology/fabric/health/availabilit
 import { spareOrganization } from "../../src/topology/fabric/plan/chaincode/release.js";
 import { isShared, sharesOrdering } from "../../src/topology/fabric/plan/partners.js";
 import type { PlannedChaincode, PlannedChannel } from "../../src/topology/fabric/plan/types.js";
+import type { JoinSpec } from "../../src/topology/fabric/state/specs.js";
 import { actionNamed, deployedFabric } from "../../src/topology/fabric/state/status.js";
 import { byName } from "../../src/topology/plan/names.js";
-import { ActionResource } from "../action.js";
+import { ActionResource, type Inputs } from "../action.js";
 import { defined } from "../outputs.js";
 import type { ChannelRollout } from "../quorum/channel-rollout.js";
 import { serviceReady } from "../service/ready.js";
@@ -23,6 +25,7 @@ import { type ChaincodeServerGate, commitChaincode, peersOf } from "./chaincode.
 import { channelConfiguration, type OrderingService } from "./channel-configuration.js";
 import { adminOf, type ChannelOrganization, channelOperations } from "./channel-operation.js";
 import type { FabricDeployment } from "./deployment.js";
+import type { LateJoins } from "./late-joins.js";
 import { fabricNode } from "./locations.js";
 import type { Organization } from "./organization.js";
 
@@ -34,6 +37,7 @@ export interface ChannelArgs extends FabricDeployment {
   /** The organisations whose keys the stack holds. Their admins sign configuration updates. */
   readonly signers: readonly Organization[];
   readonly rollout: ChannelRollout;
+  readonly lateJoins: LateJoins;
 }
 
 /** An organisation with the action that joins its peers to the channel. */
@@ -130,19 +134,40 @@ export class Channel extends pulumi.ComponentResource {
     genesisBlock,
     height,
     block,
+    members,
   }: NonNullable<PlannedChannel["invitation"]>): JoinedOrganization[] {
-    return this.#organizations.map((one) =>
-      this.#join(one, { genesisHash, invitation: { genesisBlock, height, block } }, []),
-    );
+    const ordering = members.filter(({ orderers }) => orderers.length > 0);
+    const orderers = [...new Set(ordering.flatMap((one) => one.orderers))];
+    const tlsCaCertificate = ordering.map(({ tlsCas }) => tlsCas).join("");
+    const invitation = { genesisBlock, height, block, orderers, tlsCaCertificate };
+    return this.#organizations.map((one) => this.#join(one, { genesisHash, invitation }, []));
   }
 
-  #join(member: ChannelOrganization, spec: object, after: readonly pulumi.Resource[]): JoinedOrganization {
+  #join(
+    member: ChannelOrganization,
+    pinned: Inputs<Pick<JoinSpec, "genesisHash" | "invitation">>,
+    after: readonly ActionResource[],
+  ): JoinedOrganization {
+    const { plan, lateJoins } = this.#args;
+    const { adminContext, peers, running } = member;
+    const channel = this.name;
+    const spec = {
+      ...pinned,
+      peers: peers.map(fabricNode),
+      containers: peers.map((one) => ({
+        name: one.name,
+        container: one.container,
+        server: serverOf(plan, one),
+      })),
+      rebuiltAt: running.rebuiltAt,
+    };
+    const turn = lateJoins.before({ channel, member, spec: { ...spec, adminContext, channel }, after });
     const joined = this.#asAdmin(
-      `${this.name}-join-${member.organization.name}`,
+      `${channel}-join-${member.organization.name}`,
       "fabric:ChannelMembership",
       member,
-      { ...spec, peers: member.peers.map(fabricNode), rebuiltAt: member.running.rebuiltAt },
-      [...after, member.running.healthGate],
+      spec,
+      turn.then(() => [...after, running.healthGate]),
     );
     return { ...member, joined };
   }
@@ -185,6 +210,7 @@ export class Channel extends pulumi.ComponentResource {
     const commits = new Map<string, pulumi.Resource>();
     return channel.chaincodes.map((chaincode) => {
       const served = chaincodeContainers(chaincode, this.#args, this);
+      this.#args.lateJoins.follow(served.map(({ ready }) => ready));
       const hasNext = channel.chaincodes.some((one) => one.name === chaincode.name && one.isNext);
       const role = chaincode.isNext ? "next" : hasNext ? "current" : "only";
       const shared = isShared(channel) ? ({ role, genesisHash: this.genesisHash } as const) : undefined;

@@ -32,6 +32,7 @@ import { consenterKeys, type KeyRotation, proposeKey } from "./consenter-keys.js
 import type { FabricDeployment } from "./deployment.js";
 import { genesisOf } from "./genesis.js";
 import { Kafka, kafkaPartitions, ZooKeeper } from "./kafka.js";
+import { LateJoins } from "./late-joins.js";
 import { adminLocation, peerServices } from "./locations.js";
 import { migrations, removeSystemChannel } from "./migration.js";
 import { Orderers, ordererEndpoints } from "./orderers.js";
@@ -165,11 +166,12 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
     // A new channel inherits its ordering service and organisation definitions from the system channel.
     const system = this.#systemChannel(deployment, ordering);
     const ordered = { ...ordering, healthGate: system?.configured ?? ordering.healthGate };
+    const lateJoins = new LateJoins(deployment);
     const channels = plannedChannels.map(
       (channel) =>
         new Channel(
           channel.name,
-          { ...deployment, channel, members, ordering: ordered, rollout, signers },
+          { ...deployment, channel, members, ordering: ordered, rollout, signers, lateJoins },
           { parent: this },
         ),
     );

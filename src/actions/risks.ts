@@ -8,7 +8,7 @@ export const risks = {
   "unread-ledger": "a ledger is not checked, and what only it has may be lost. Write unread-ledger:SERVICE",
   "lower-heights": "ledgers are below their heights at hibernation, or their nodes cannot start",
   "revoked-keys":
-    "the ledgers have lost revocations, and those keys can commit until pulumi up publishes them",
+    "revoked keys can commit until pulumi up publishes them again, and read from peers that are catching up",
   "stale-state": "the Pulumi state is out of date; keys and containers that it lacks are lost",
   "pending-changes": "the recovery also applies the changes in the stack file and in sources",
   "pulumi-cloud-keys":

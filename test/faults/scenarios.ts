@@ -51,6 +51,7 @@ import { peerRemoved, quorumCheck } from "./scenarios/quorum-check.js";
 import { additionUnfinished, raftQuorumLost, raftRestored } from "./scenarios/quorum-lost.js";
 import { backupRehearsed, resticPruned, wefeRehearsed } from "./scenarios/rehearsal.js";
 import { releaseUpgraded } from "./scenarios/release-upgraded.js";
+import { partnerReplays, peerReplays, podReplays } from "./scenarios/replay.js";
 import { additionsReverted } from "./scenarios/reverted.js";
 import { kafkaRevoked, revoked, revokedDespiteCollections } from "./scenarios/revoked.js";
 import { podsRotated, rotated } from "./scenarios/rotated.js";
@@ -90,6 +91,9 @@ export const scenarios: readonly Scenario[] = [
   networkDiffers,
   ledgersReturned,
   peerReturned,
+  peerReplays,
+  podReplays,
+  partnerReplays,
   backupRehearsed,
   resticPruned,
   restoreRevoked,

@@ -1,4 +1,9 @@
+import { once, setMaxListeners } from "node:events";
+import { connect } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
+import { asUser } from "../../src/actions/fabric/as-user.js";
+import type { Operations } from "../../src/actions/fabric/specs.js";
+import { targetsIn } from "../../src/actions/fabric/targets.js";
 import { defaultTiming, LoadClient } from "../support/load/client.js";
 import { GatewayPeer, peersOf, type UserCredentials } from "../support/load/gateway-peer.js";
 import { retryUntil } from "../support/load/load.js";
@@ -95,4 +100,48 @@ async function countAccounts(testEnv: TestEnvironment, accounts: readonly string
   } finally {
     reader.close();
   }
+}
+
+/**
+ * Reads a channel from block 0 of one peer, again and again, while `work` runs.
+ * @param operations from before the user's revocation
+ * @returns how many attempts were made, and the most blocks and private writes that one of them has got
+ */
+export async function readingWith(
+  operations: Operations,
+  { user, peer, channel }: Readonly<Record<"user" | "peer" | "channel", string>>,
+  work: () => Promise<unknown>,
+): Promise<Readonly<Record<"tried" | "blocks" | "privateWrites", number>>> {
+  const organization = operations.organizations.find(({ identities }) => user in identities);
+  const target = operations.organizations.flatMap(targetsIn).find(({ node }) => node.name === peer);
+  if (!organization || !target) throw new Error(`the network lacks ${user} or ${peer}`);
+  const dial = async (host: string, port: number) => {
+    const socket = connect({ host, port, signal: over.signal });
+    await once(socket, "connect", { signal: AbortSignal.timeout(1000) }).catch((error: unknown) => {
+      socket.destroy();
+      throw error;
+    });
+    return socket;
+  };
+  const over = new AbortController();
+  setMaxListeners(0, over.signal);
+  const read = { tried: 0, blocks: 0, privateWrites: 0 };
+  const reading = asUser({ operations, deadlineSeconds: 60, user }, organization, async (client) => {
+    for (; !over.signal.aborted; read.tried += 1) {
+      let privateWrites = 0;
+      await client
+        .deliverWithPrivateData(target, channel, { first: 0, last: 1e6, dial }, (number, delivered) => {
+          privateWrites += delivered.getPrivateDataMapMap().getLength();
+          read.blocks = Math.max(read.blocks, number + 1);
+          read.privateWrites = Math.max(read.privateWrites, privateWrites);
+          return "continue";
+        })
+        .catch(() => sleep(100));
+    }
+  });
+  await work().finally(() => {
+    over.abort();
+    return reading;
+  });
+  return read;
 }

@@ -322,13 +322,15 @@ describe("a large spec", () => {
     expect(steps.map(({ name }) => name)).not.toContain("fabric:GenesisBlock");
     return steps.filter(({ name }) => name === "fabric:ChannelConfig");
   };
+  let withRevocation: (settings: Settings) => unknown;
   const withLastResult = [{ hasLastResult: true }, { hasLastResult: true }];
 
   test("reaches its step with the last result, and the next update changes nothing", async () => {
     const { certificateFile, issue, revoke } = openSslCa(join(stack.folder, "pki"), 5000);
     issue("ann", "client");
     const clientCas = [{ certificateFile, crlFile: revoke("ann") }];
-    await configure(({ fabric }) => Object.assign(fabric.organizations.Org1 ?? {}, { clientCas }));
+    withRevocation = ({ fabric }) => Object.assign(fabric.organizations.Org1 ?? {}, { clientCas });
+    await configure(withRevocation);
     const steps = await updates();
     expect(steps).toMatchObject(withLastResult);
     expect(steps[0]?.specBytes).toBeGreaterThan(128 * 1024);
@@ -343,6 +345,16 @@ describe("a large spec", () => {
     const state = await exportState(stackRef).finally(vi.unstubAllEnvs);
     expect(deployedFabric(statusIn(state)).configs).toHaveLength(2);
     expect(JSON.stringify(state)).not.toContain("PRIVATE KEY");
+  });
+
+  test("has a revocation, so a new peer gets one late join before the joins of all channels", async () => {
+    await configure((settings) => {
+      withRevocation(settings);
+      Object.assign(settings.fabric.organizations.Org1?.peers ?? {}, { peer1: "s5" });
+    });
+    const { steps } = await stack.up();
+    const joins = steps.map(({ name }) => name).filter((name) => /late-join|Membership/.test(name));
+    expect(joins).toEqual(["late-join", "fabric:ChannelMembership", "fabric:ChannelMembership"]);
   });
 
   test("has no last result in a replacement", async () => {

@@ -190,6 +190,14 @@ test("once a key is revoked, a start holds the peers that it starts before they 
   expect(stack.effects.matching(/peer/)).toEqual(["hold peer1", "start peer1"]);
 });
 
+test("accepting revoked keys releases a peer that waits for another owner's revocations", async () => {
+  const stack = new FakeStack();
+  stack.nodes.get("peer1").status = "exited";
+  vi.spyOn(holds, "holdPeers").mockImplementation(async () => stack.effects.record("release peer"));
+  await stack.expectSuccess("service start --accept revoked-keys");
+  expect(stack.effects.matching(/peer/)).toEqual(["release peer", "start peer1"]);
+});
+
 test("a rollback returns the operation that the restore has superseded", async () => {
   const stack = await stackWithBackup();
   stack.resources.push(storedJournal("migrate", "switch"));

@@ -30,8 +30,8 @@ consortium:fabric:ChaincodeRelease:
 consortium:fabric:ChannelConfig:
   mychannel-config: 22d9a14c5518eddc
 consortium:fabric:ChannelMembership:
-  mychannel-join-Org1: 78b578e2762ac9cf
-  mychannel-join-Org5: b6693de8af4618b3
+  mychannel-join-Org1: a0ddef4f3e25da56
+  mychannel-join-Org5: d30c3ecfd7593f1c
 consortium:fabric:GenesisBlock:
   mychannel-genesis: b8cb5a3e9da3aa56
 consortium:fabric:GenesisHash:
@@ -42,8 +42,8 @@ consortium:fabric:ManagedSettings:
   mychannel-managed: 564ba0ffe9d34f7a
 consortium:gate:Healthy:
   orderers-healthy: bdf61e4ce141eacd
-  peers-Org1-healthy: f50b73c1ed38b024
-  peers-Org5-healthy: 0b71541953cb5045
+  peers-Org1-healthy: cf38850dabdd0965
+  peers-Org5-healthy: f90fc6477ee09d3c
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: 59b7cad628f11a38
   foo27.org5.example.com-in-sync: 37df4c771bc9f60c
@@ -53,11 +53,11 @@ consortium:gate:InSync:
   orderer3.example.com-in-sync: e3bf40d831ebd6cb
   peer0.org1.example.com-in-sync: 2605a76e7e1f44d6
 consortium:gate:Preflight:
-  preflight: c7f94622958940eb
+  preflight: 64e865e098a3dd47
 consortium:gate:Ready:
   orderers-ready: a44a82c9e991eea9
-  peers-Org1-ready: 0d33657e533887fa
-  peers-Org5-ready: a656ebabe5b76400
+  peers-Org1-ready: aefec22e462cee69
+  peers-Org5-ready: efa177992373c822
 consortium:gate:Registry:
   images-registry-ready: 8daf8f7e6acac977
 consortium:gate:Service:
@@ -80,8 +80,8 @@ consortium:server:HostsFile:
   s3-hosts: f930ed465a4869a7
   s4-hosts: c6b88f1b595b6b47
 docker:index/container:Container:
-  bft-bar.org5.example.com: da8ecad2ebb06c76 spec 385d5cc811a98429
-  bft-foo27.org5.example.com: 35a0f3969e9c2bba spec f717a8a82b6f8729
+  bft-bar.org5.example.com: efb20314f3645d7f spec ef443a29fa083a10
+  bft-foo27.org5.example.com: 5cc6c6cea83b8ba1 spec 810c3e88820ca05e
   bft-mycc-23664-mychannel-bar.org5.example.com: 949c044381074ab8 spec becc927847a9ebf3
   bft-mycc-23664-mychannel-foo27.org5.example.com: 9c5a56459109b832 spec 4067054ee0c61771
   bft-mycc-23664-mychannel-peer0.org1.example.com: d19db404402915e1 spec abecdd1e30a1f491
@@ -89,7 +89,7 @@ docker:index/container:Container:
   bft-orderer1.example.com: fd15661f4a60ac93 spec 065088342e37ed52
   bft-orderer2.example.com: 0dcc6ffe1e5a929e spec 56195640e350e493
   bft-orderer3.example.com: ded4b79d505f5c97 spec c3298d3455bad4cd
-  bft-peer0.org1.example.com: b4ea7c92ce60562d spec 92332ac9abb19d10
+  bft-peer0.org1.example.com: 28805ae82aa1348e spec 5ac0b2c5630a7e58
   bft-registry: a83f058e8682faf0 spec aceaeac6a8b09303
 docker:index/network:Network:
   bft-chaincode-on-s1: 2c622b328c02e461

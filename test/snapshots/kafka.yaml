@@ -39,8 +39,8 @@ consortium:fabric:ChannelConfig:
 consortium:fabric:ChannelCreation:
   mychannel-channel: 90a1dba4c89f78ce
 consortium:fabric:ChannelMembership:
-  mychannel-join-Org1: 1b661a6c68ca76a3
-  mychannel-join-Org5: 4ac1276dccbdfcb5
+  mychannel-join-Org1: 90960e73474dc7fe
+  mychannel-join-Org5: 190031e05e23d6d2
 consortium:fabric:GenesisHash:
   mychannel-genesis-hash: 307fb01900f11950
   system-channel-genesis-hash: 0db4e9114b458e31
@@ -54,8 +54,8 @@ consortium:fabric:ManagedSettings:
 consortium:gate:Healthy:
   kafka-healthy: 7495ca8cf5b7b042
   orderers-healthy: 620ee877083c242e
-  peers-Org1-healthy: 4007a3d6d920d215
-  peers-Org5-healthy: 77827f6c51fc582e
+  peers-Org1-healthy: 6905d80c6a6aa27d
+  peers-Org5-healthy: 2a7ce1f555c6b384
   zookeeper-healthy: a20d309236536eff
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: 2b5a17e54f5b573b
@@ -72,12 +72,12 @@ consortium:gate:InSync:
   zookeeper2-in-sync: 622d611c44884bee
   zookeeper3-in-sync: 2a681581ceb5e16e
 consortium:gate:Preflight:
-  preflight: 0459566562a78dd0
+  preflight: e393a1b1e9056fab
 consortium:gate:Ready:
   kafka-ready: 1402bbddeaf0712a
   orderers-ready: 074d1c9c8edefb3c
-  peers-Org1-ready: c862d622b8fa917c
-  peers-Org5-ready: ee7d05b6de7cf5d0
+  peers-Org1-ready: 861ba6a6db9ebb63
+  peers-Org5-ready: 46fd1abc8ef21b71
   zookeeper-ready: 2b80eb7c1b63a7c4
 consortium:gate:Registry:
   images-registry-ready: 43395c14326b600b
@@ -96,8 +96,8 @@ consortium:index:PublishedRevision:
 consortium:index:Revision:
   revision: 14f1294acff7a3ce
 docker:index/container:Container:
-  kafka-bar.org5.example.com: 6f401ef67c3b9558 spec f00ff49d6bfce0fd
-  kafka-foo27.org5.example.com: 0012a95d68370b6b spec 61b5574bdb6c6f29
+  kafka-bar.org5.example.com: 6bacd7096e3906c9 spec 5ed01221cba70c03
+  kafka-foo27.org5.example.com: 792aed99d537bd74 spec 318a865c5802456f
   kafka-kafka1: 1686f347712dc208 spec 8181e5a6b25a9685
   kafka-kafka2: 8cb7c9fc19d6db07 spec 57c73665c9619ee7
   kafka-kafka3: 3e258f8c038ecafd spec dd7c5047e4233caa
@@ -108,7 +108,7 @@ docker:index/container:Container:
   kafka-orderer0.example.com: e183d688f5445fc9 spec b23e10c0404dc485
   kafka-orderer1.example.com: 04f2233986fb8e55 spec 9e1a4f6bc4e6577a
   kafka-orderer2.example.com: 2a27241e0c419d93 spec c9c152d527b11af6
-  kafka-peer0.org1.example.com: 23d010646beeffe0 spec 6eb1b77413730d25
+  kafka-peer0.org1.example.com: a2ba7478c6610e42 spec b5bdc5559573ecc3
   kafka-registry: c63c02b51afed428 spec 9c66c1b50ddbb18e
   kafka-zookeeper1: dc7e2ce1e7daffc3 spec a29cfea3305f7321
   kafka-zookeeper2: 74e6c83a05a39916 spec 457798d61bc74e3c

@@ -25,8 +25,8 @@ consortium:fabric:ChaincodeRelease:
 consortium:fabric:ChannelConfig:
   mychannel-config: e01bf39b3ac0c91e
 consortium:fabric:ChannelMembership:
-  mychannel-join-Org1: 537fad4c089487bf
-  mychannel-join-Org5: 87e415387bff1023
+  mychannel-join-Org1: d83de4d09b8f2863
+  mychannel-join-Org5: d10539af1a840ab1
 consortium:fabric:GenesisBlock:
   mychannel-genesis: 1e8f82abbc24a0d3
 consortium:fabric:GenesisHash:
@@ -36,11 +36,11 @@ consortium:fabric:GenesisRecord:
 consortium:fabric:ManagedSettings:
   mychannel-managed: a7197eb2cb11f0bc
 consortium:gate:ClusterPreflight:
-  preflight: 1f9cba3db1c2754c
+  preflight: 9e47d3975b6ad97f
 consortium:gate:Healthy:
   orderers-healthy: 1cdd23e7c93cb63d
-  peers-Org1-healthy: d2847c7570697fa1
-  peers-Org5-healthy: d2f35f9374c5b2bb
+  peers-Org1-healthy: 60b885b7a6cdc549
+  peers-Org5-healthy: 8be9fab50a7388fc
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: d04d949cc1cc8155
   foo27.org5.example.com-in-sync: d9961239015e7eaf
@@ -50,8 +50,8 @@ consortium:gate:InSync:
   peer0.org1.example.com-in-sync: 6318b97854921e4a
 consortium:gate:Ready:
   orderers-ready: 20c5467e278cde2b
-  peers-Org1-ready: e1df3b385c55c998
-  peers-Org5-ready: 7a88772fd9effdc0
+  peers-Org1-ready: c2d02c57052fbaa8
+  peers-Org5-ready: 67ebe9fe333f60e3
 consortium:gate:Service:
   exporter-ready: e84f8502b5b28200
   mycc-23664-mychannel-bar.org5.example.com-ready: 801692eb373be2c7
@@ -64,24 +64,24 @@ consortium:index:PublishedRevision:
 consortium:index:Revision:
   revision: 57dc1e3c74dc0455
 consortium:kubernetes:PodRevision:
-  bar.org5.example.com-pod: d69a85ec75c541bc
-  foo27.org5.example.com-pod: 5cfaf308680d032a
+  bar.org5.example.com-pod: 49413dd1bce2fc32
+  foo27.org5.example.com-pod: 8878f907ab72deb8
   orderer0.example.com-pod: fefe4b0f98af5c93
   orderer1.example.com-pod: bf24fd2497d0a74c
   orderer2.example.com-pod: 8b9e842170b04404
-  peer0.org1.example.com-pod: a386898c60302a60
+  peer0.org1.example.com-pod: 14bec263a89a4737
 kubernetes:apps/v1:Deployment:
   bar-org5-example-com-23664: 41d40a01b00324df
   exporter: 07745fdf24c0c21b
   foo27-org5-example-com-23664: ff6cd91145ed0f8a
   peer0-org1-example-com-23664: c5c106a3669857a8
 kubernetes:apps/v1:StatefulSet:
-  bar-org5-example-com: e79b1b169dfe9d54
-  foo27-org5-example-com: 2d9ca363c7f66a85
+  bar-org5-example-com: 3101ceb40c62086b
+  foo27-org5-example-com: 914c381c2b2b6b7d
   orderer0-example-com: 52256dc2eac72669
   orderer1-example-com: afa9365427196848
   orderer2-example-com: fcbff392f40e90d9
-  peer0-org1-example-com: 6e3e95d00d6fcd63
+  peer0-org1-example-com: 453fd7ad4361b219
 kubernetes:core/v1:Namespace:
   namespace: 7ae5ffa44d1ba857
 kubernetes:core/v1:PersistentVolumeClaim:
@@ -146,13 +146,13 @@ pulumi:index:Stash:
 pulumi:providers:kubernetes:
   cluster: e550a6fbf3181d95
 random:index/randomId:RandomId:
-  bar-org5-example-com-revision: 07e979db6cbe4df5
+  bar-org5-example-com-revision: a4960d22b30da1c9
   fabric-id: f81e1c90af57c961
-  foo27-org5-example-com-revision: 6804669720213f21
+  foo27-org5-example-com-revision: 07ef684731fe3a05
   orderer0-example-com-revision: 8c56e0e65c8a6dc4
   orderer1-example-com-revision: a6ebda795e6d9bd4
   orderer2-example-com-revision: d61b71e8dd7c818c
-  peer0-org1-example-com-revision: c05b1ca14836e6c0
+  peer0-org1-example-com-revision: c62a70bed81acf4d
 tls:index/certRequest:CertRequest:
   Admin@example.com-request: 465e57a9dce86f2b
   Admin@org1.example.com-request: b8a1799997eab104

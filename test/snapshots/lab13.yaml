@@ -48,8 +48,8 @@ consortium:fabric:ChannelConfig:
 consortium:fabric:ChannelCreation:
   mychannel-channel: cc7feb9ff022f9f0
 consortium:fabric:ChannelMembership:
-  mychannel-join-Org1: 3a072b7c9eaf5b1c
-  mychannel-join-Org5: 53179f5a5d1e0585
+  mychannel-join-Org1: 9ec1b4a739b56e9c
+  mychannel-join-Org5: 0d0f98b5dc6b55d4
 consortium:fabric:GenesisHash:
   mychannel-genesis-hash: 754f4546ce36ecef
   system-channel-genesis-hash: b0db8172a1924da7
@@ -63,8 +63,8 @@ consortium:fabric:ManagedSettings:
 consortium:gate:Healthy:
   kafka-healthy: 2ceddf9a5d630608
   orderers-healthy: 8fcdb866436f0118
-  peers-Org1-healthy: a22f8b4ecbd332ef
-  peers-Org5-healthy: ec61313e822dac92
+  peers-Org1-healthy: b0a444125f05e713
+  peers-Org5-healthy: 106e127ce007d473
   zookeeper-healthy: 04d65f9df4444cab
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: 7c654a23834baa68
@@ -81,12 +81,12 @@ consortium:gate:InSync:
   zookeeper2-in-sync: 148332c5ddaa590d
   zookeeper3-in-sync: 844e85ee90e3e7b9
 consortium:gate:Preflight:
-  preflight: bfb485f0b234fcbb
+  preflight: 06c5644444e63532
 consortium:gate:Ready:
   kafka-ready: 07b0fdba70ee7d6e
   orderers-ready: da7fdc914961704a
-  peers-Org1-ready: e86b0f0293d06761
-  peers-Org5-ready: c55b719a587cdc33
+  peers-Org1-ready: 43e72b2ec8bd896e
+  peers-Org5-ready: 8b9ce470acac0836
   zookeeper-ready: 064d477060d11310
 consortium:gate:Registry:
   images-registry-ready: 491bcb5c3088a686
@@ -105,8 +105,8 @@ consortium:index:PublishedRevision:
 consortium:index:Revision:
   revision: 879c789858352df1
 docker:index/container:Container:
-  lab13-bar.org5.example.com: 0cceb9b194b069f8 spec 209e1217c0eb0cfb
-  lab13-foo27.org5.example.com: e35c0cbf52747bee spec 0114416ec5d9fdcd
+  lab13-bar.org5.example.com: 85d0897fcd2083c9 spec 3e58d468e7397830
+  lab13-foo27.org5.example.com: d9329acb66c1c9a1 spec acb0c531d3e0c6e5
   lab13-kafka1: 5e7bed27c41eeed7 spec 26d83e72ec81acec
   lab13-kafka2: 07a1de83960f4cd9 spec b772ede7935bba5c
   lab13-kafka3: 4f5fd3c5f2d0094b spec eac3b3d195f66d53
@@ -117,7 +117,7 @@ docker:index/container:Container:
   lab13-orderer0.example.com: ef03e0a898c06209 spec 92a2396fe99042ae
   lab13-orderer1.example.com: 7c1592c4ef89d44e spec 010266ef76089382
   lab13-orderer2.example.com: 86e5a6ace5dcf73b spec 5fffbcc6d63b3a86
-  lab13-peer0.org1.example.com: a70433daa2afa55a spec e1c19dfa04ee78ec
+  lab13-peer0.org1.example.com: bc17384c27dbe1d7 spec 5364a632877ab3ae
   lab13-registry: 2926da7b89259407 spec caeb5f15b73db7fa
   lab13-zookeeper1: 953e3560d6822041 spec e058ab880b857063
   lab13-zookeeper2: 279ad294c641d7f7 spec c0d756a6ec1938d9

@@ -46,8 +46,8 @@ consortium:fabric:ChannelConfig:
 consortium:fabric:ChannelCreation:
   mychannel-channel: 288c86009c6576c7
 consortium:fabric:ChannelMembership:
-  mychannel-join-Org1: de90c6a14ddc1b26
-  mychannel-join-Org5: c5c4b7dfa311d10e
+  mychannel-join-Org1: 5a80ad58aeaca0a6
+  mychannel-join-Org5: 2c0a21c3fe34a829
 consortium:fabric:GenesisHash:
   mychannel-genesis-hash: f41c1e1c37fbcc58
   system-channel-genesis-hash: 7137c2ba41541332
@@ -61,8 +61,8 @@ consortium:fabric:ManagedSettings:
 consortium:gate:Healthy:
   kafka-healthy: 0e2a81c559022fa0
   orderers-healthy: 4124ffb35479374a
-  peers-Org1-healthy: 779eb429087c37ab
-  peers-Org5-healthy: c4c56a7abbc830a1
+  peers-Org1-healthy: 34b4773c47a51c09
+  peers-Org5-healthy: f0be8198931f3e02
   zookeeper-healthy: bb790f7c08389771
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: 6a9e36bb4d1fe373
@@ -79,12 +79,12 @@ consortium:gate:InSync:
   zookeeper2-in-sync: 05903ab80e18bc8e
   zookeeper3-in-sync: fed90a8e2316a1d6
 consortium:gate:Preflight:
-  preflight: 4ab4a6dd474cd62d
+  preflight: 1b24993ce98e1918
 consortium:gate:Ready:
   kafka-ready: 45adef91cfb0ffec
   orderers-ready: c2b1499a87c32755
-  peers-Org1-ready: 70f3650f796e65c4
-  peers-Org5-ready: d4d338f8c54c00d1
+  peers-Org1-ready: 5b7a8bdc7f1678e1
+  peers-Org5-ready: 6d6f4469734b6cd8
   zookeeper-ready: 851b30523e3fecbe
 consortium:gate:Service:
   mycc-29140-mychannel-bar.org5.example.com-ready: 53deedd2ccbe7c2f
@@ -101,8 +101,8 @@ consortium:index:PublishedRevision:
 consortium:index:Revision:
   revision: ef6803d8d7f293ac
 docker:index/container:Container:
-  prod-bar.org5.example.com: e5722eb5e42cd00f spec 6ceb62fa28ef1d7a
-  prod-foo27.org5.example.com: 5c98ab0b65231fd5 spec 27d2cd55dc679572
+  prod-bar.org5.example.com: 78a7af546c86ba27 spec 247d87b8977a83da
+  prod-foo27.org5.example.com: 2586dafdd3598895 spec 5edb764a990fc6f9
   prod-kafka1: 365ab3a20bc2d55b spec a9e05dfdb58f61e5
   prod-kafka2: 145510806a63843a spec b26ff997c4dc0347
   prod-kafka3: 3d11bdd05e2ce66b spec 8ae13f3110155de0
@@ -113,7 +113,7 @@ docker:index/container:Container:
   prod-orderer0.example.com: c13c079c083f3427 spec 72d4f6949fbecf94
   prod-orderer1.example.com: 50b9b50282f5f8e0 spec 1394df903f52e58e
   prod-orderer2.example.com: a6bc70103af8eb7a spec 37ffc096d09e0924
-  prod-peer0.org1.example.com: 8c718d9a1ae4c909 spec 6e12d7791839a71a
+  prod-peer0.org1.example.com: 3930712e8279cccc spec a4445a4dcc2ec6ee
   prod-zookeeper1: 2785bae4ca26fec6 spec b2931b39a21c9838
   prod-zookeeper2: a02f0fef3c114265 spec 64fa91115ccb5d32
   prod-zookeeper3: ed13de238173ffd2 spec 006273f755d7ae3b

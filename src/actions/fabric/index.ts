@@ -26,6 +26,7 @@ export const fabricActions = {
     "fabric:ManagedSettings": async () => (await import("./channel/managed.js")).managed,
     versions: async () => (await import("./probes/versions.js")).versions,
     "fabric:ChannelMembership": async () => (await import("./channel/join.js")).join,
+    "late-join": async () => (await import("./channel/late-join.js")).lateJoin,
     "fabric:AnchorPeers": async () => (await import("./channel/anchors.js")).anchors,
     "fabric:ChaincodePackage": async () => (await import("./chaincode/install.js")).installChaincode,
     "fabric:ChaincodeRelease": async () => (await import("./chaincode/release.js")).releaseChaincode,

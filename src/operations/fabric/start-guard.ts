@@ -36,7 +36,7 @@ const publicationSeconds = 45;
 
 const orderingRoles = ["zookeeper", "kafka", "orderer"];
 
-/** Returns undefined if nothing is revoked. */
+/** Returns undefined if nothing is revoked or accepted. */
 export async function revocationGuard(
   stackRef: StackRef,
   context: CommandContext & { readonly plan: PlanWithFabric },
@@ -50,7 +50,8 @@ export async function revocationGuard(
         ...one,
         wasEnforced: true,
       }));
-  return revoked.length > 0
+  // The acceptance also releases a peer that waits for the revocations of other owners.
+  return revoked.length > 0 || acceptedIn(plan.stack).includes("revoked-keys")
     ? new RevocationGuard(stackRef, context, status ?? emptyStatus, revoked)
     : undefined;
 }

@@ -2,6 +2,7 @@ import { common, peer } from "@hyperledger/fabric-protos";
 import { afterEach, expect, test, vi } from "vitest";
 import { type ChaincodeCall, genesisBlock } from "../../../protocols/fabric/blocks/index.js";
 import { origin, raftChannel } from "../../../protocols/fabric/blocks/testing/network.js";
+import * as runtimes from "../../../runtime/create-runtime.js";
 import { Deadline } from "../../../runtime/poll.js";
 import type { JoinSpec } from "../../../topology/fabric/state/specs.js";
 import { OrganizationClient } from "../organization-client.js";
@@ -11,7 +12,7 @@ import { join } from "./join.js";
 afterEach(() => vi.restoreAllMocks());
 
 /** Joins one peer with a deadline of 1 s. The callbacks return the peer's height and the orderers' height. */
-function joinPeer(height: () => number, orderedHeight: () => number) {
+function joinPeer(height: () => number, orderedHeight: () => number, more: object = {}) {
   const client = {
     deadline: new Deadline(1),
     adminContext: { deadlineSeconds: 1 },
@@ -26,7 +27,13 @@ function joinPeer(height: () => number, orderedHeight: () => number) {
     },
   } as unknown as OrganizationClient;
   vi.spyOn(OrganizationClient, "use").mockImplementation((_place, _secrets, work) => work(client));
-  const spec = { adminContext: { organization: {} }, channel: "mychannel", peers: [{ name: "peer0" }] };
+  const spec = {
+    adminContext: { organization: {} },
+    channel: "mychannel",
+    peers: [{ name: "peer0" }],
+    containers: [],
+    ...more,
+  };
   return join.run(spec as unknown as JoinSpec, {} as Secrets);
 }
 
@@ -50,4 +57,25 @@ test("join times out if the peer receives no blocks while the orderers' height r
   ).rejects.toThrow(
     "timed out after 1 s waiting for peer0 to reach height 777 of mychannel; last observed: height 5",
   );
+});
+
+test("join tells each peer where its start script finds the channel's revocations", async () => {
+  const stored: string[] = [];
+  const run = async (words: string[], { stdin }: { stdin: string }) => {
+    stored.push(`${words.slice(-2).join("/")}: ${stdin}`);
+    return { code: 0 };
+  };
+  const runtime = { to: async () => ({ run }) };
+  vi.spyOn(runtimes, "withRuntime").mockImplementation((work) => work(runtime as never, undefined as never));
+  const orderers = {
+    tlsCaCertificate: "PEM",
+    nodes: [{ name: "orderer0", address: "10.0.1.31", port: 7050 }],
+  };
+  const adminContext = { organization: {}, orderers };
+  await joinPeer(
+    () => 7,
+    () => 7,
+    { adminContext, containers: [{ name: "peer0" }] },
+  );
+  expect(stored).toEqual(["mychannel/ca.pem: PEM", "mychannel/orderers: 10.0.1.31:7050 orderer0\n"]);
 });

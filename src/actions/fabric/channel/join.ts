@@ -1,41 +1,53 @@
 import { readBlock } from "../../../protocols/fabric/blocks/index.js";
+import { withRuntime } from "../../../runtime/create-runtime.js";
 import { Deadline, pollUntil } from "../../../runtime/poll.js";
 import type { JoinSpec } from "../../../topology/fabric/state/specs.js";
 import { joinAction } from "../chaincode/actions.js";
 import { adminAction, type OrganizationClient } from "../organization-client.js";
 import { joinedChannels, payloadOf, queryPeerHeight, systemCall } from "../peers.js";
 import { type Target, targetsIn } from "../targets.js";
+import { storeOrderers } from "./peer-files.js";
 
 /** Joins the organisation's peers to the channel. Rejects a peer that holds another network's ledger. */
-export const join = adminAction(
-  async (client, { adminContext, channel, genesisHash, peers, invitation }: JoinSpec) => {
-    const block = invitation
-      ? Buffer.from(invitation.genesisBlock, "base64")
-      : await client.reader({ channel, genesisHash }).genesisBlock();
-    if (!block) throw client.error(`channel ${channel} does not exist on the orderers`);
-    const goal = invitation?.height ?? (await client.orderedHeight(channel));
-    const joined = targetsIn({ ...adminContext.organization, peers }).map(async (target) => {
-      const { name } = target.node;
-      // Until a peer has the block that admitted its organisation, it answers no query about the channel.
-      if (invitation && (await joinedChannels(client, target)).includes(channel))
-        await catchUp(client, target, channel, 1);
-      const ledger = await readPeerBlockHash(client, target, channel, 0);
-      const action = joinAction({ ledger, orderers: readBlock(block).hash });
-      if (action.action === "refuse") throw client.error(`peer ${name}, channel ${channel}`, action.reason);
-      if (action.action === "join") await joinPeer(client, target, block);
-      const height = await catchUp(client, target, channel, goal);
-      // `channel accept` has reviewed this block, which so far was only its sender's claim.
-      const { number = 0, hash } = invitation?.block ?? {};
-      if (invitation && (await readPeerBlockHash(client, target, channel, number)) !== hash)
-        throw client.error(
-          `peer ${name}, channel ${channel}`,
-          `its block ${number} is not the invitation's, so others may be able to act in your organisation's name. Ask a member for a new invitation, and run npx consortium channel accept`,
-        );
-      return [name, height] as const;
-    });
-    return { heights: Object.fromEntries(await Promise.all(joined)) };
-  },
-);
+export const join = adminAction(async (client, spec: JoinSpec) => {
+  const { adminContext, channel, peers, containers, invitation } = spec;
+  const block = await firstBlockOf(client, spec);
+  const goal = invitation?.height ?? (await client.orderedHeight(channel));
+  const joined = targetsIn({ ...adminContext.organization, peers }).map(async (target) => {
+    const { name } = target.node;
+    // Until a peer has the block that admitted its organisation, it answers no query about the channel.
+    if (invitation && (await joinedChannels(client, target)).includes(channel))
+      await catchUp(client, target, channel, 1);
+    const ledger = await readPeerBlockHash(client, target, channel, 0);
+    const action = joinAction({ ledger, orderers: readBlock(block).hash });
+    if (action.action === "refuse") throw client.error(`peer ${name}, channel ${channel}`, action.reason);
+    if (action.action === "join") await joinPeer(client, target, block);
+    const height = await catchUp(client, target, channel, goal);
+    // `channel accept` has reviewed this block, which so far was only its sender's claim.
+    const { number = 0, hash } = invitation?.block ?? {};
+    if (invitation && (await readPeerBlockHash(client, target, channel, number)) !== hash)
+      throw client.error(
+        `peer ${name}, channel ${channel}`,
+        `its block ${number} is not the invitation's, so others may be able to act in your organisation's name. Ask a member for a new invitation, and run npx consortium channel accept`,
+      );
+    return [name, height] as const;
+  });
+  const heights = Object.fromEntries(await Promise.all(joined));
+  await withRuntime((runtime) => Promise.all(containers.map((peer) => storeOrderers(peer, spec, runtime))));
+  return { heights };
+});
+
+/** Returns the block with which peers join a channel. @throws Error if the orderers do not have the channel */
+export async function firstBlockOf(
+  client: OrganizationClient,
+  { channel, genesisHash, invitation }: JoinSpec,
+): Promise<Uint8Array> {
+  const block = invitation
+    ? Buffer.from(invitation.genesisBlock, "base64")
+    : await client.reader({ channel, genesisHash }).genesisBlock();
+  if (!block) throw client.error(`channel ${channel} does not exist on the orderers`);
+  return block;
+}
 
 /** Waits for the peer to catch up, because later actions query it. Each new block resets the deadline. */
 async function catchUp(

@@ -1,4 +1,5 @@
 import { describe, expect, onTestFinished, test, vi } from "vitest";
+import * as scope from "../../../runtime/scope.js";
 import * as volumes from "../../../runtime/volume.js";
 import { awaitedFile } from "../../../topology/fabric/plan/peer-start.js";
 import { withAccepted } from "../../risks.js";
@@ -9,6 +10,8 @@ import { exposureCheck } from "./revocation-check.js";
 const before = extended(newChain("etcdraft"), 2);
 const revoked = extended(before, 1, { lastConfig: 3 });
 const latest = extended(revoked, 2, { lastConfig: 3 });
+
+const readOnly = async () => () => Promise.reject(new Error("read-only file system"));
 
 function network(...peers: Parameters<typeof storedNetwork>[1]) {
   const stored = storedNetwork([before, latest, "unreachable"], peers);
@@ -37,11 +40,19 @@ test("accepting the risk releases a waiting peer", async () => {
   const { hold, awaited } = network(before);
   await hold();
   await withAccepted("prod", ["revoked-keys"], hold);
-  expect(await awaited("p0")).toBe("");
+  expect(await awaited("p0")).toBe("ACCEPTED\n");
+});
+
+test("a withdrawal that fails is reported with its remedy", async () => {
+  const { spec, open, write } = network(revoked);
+  write(`p0/${awaitedFile}`, "mychannel 90\n");
+  const warning = vi.spyOn(scope, "logWarning").mockReturnValue();
+  onTestFinished(() => void vi.restoreAllMocks());
+  await holdPeers(spec, (access, work) => work(access === "write" ? readOnly : open));
+  expect(warning.mock.calls.join()).toMatch(/p0 may wait.*read-only file system.*service restart p0/s);
 });
 
 describe("if a volume that needs the record cannot be written,", () => {
-  const readOnly = async () => () => Promise.reject(new Error("read-only file system"));
   const holdReadOnly = (running: string[]) => {
     const { spec, open } = network(before);
     return holdPeers(spec, (access, work) => work(access === "write" ? readOnly : open), running);

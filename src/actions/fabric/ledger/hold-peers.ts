@@ -5,7 +5,7 @@ import { shortReason } from "../../../runtime/exchange.js";
 import { logWarning } from "../../../runtime/scope.js";
 import { quote } from "../../../runtime/ssh/quote.js";
 import type { OpenVolume } from "../../../runtime/volume.js";
-import { awaitedFile } from "../../../topology/fabric/plan/peer-start.js";
+import { acceptedLine, awaitedFile } from "../../../topology/fabric/plan/peer-start.js";
 import { acceptance, acceptedIn } from "../../risks.js";
 import type { LedgerVolumes } from "./ledger-volumes.js";
 import { longestLedger, readAllNodes } from "./stored-configs.js";
@@ -34,7 +34,9 @@ export async function holdPeers(
       // Ledgers that cannot be read may be behind. The start script skips the channels that the peer does not have.
       const heightOf = (channel: string) => (problem ? 0 : (ledgers.get(channel)?.height ?? Infinity));
       const lacking = [...goals].filter(([channel, goal]) => heightOf(channel) < goal);
-      const text = lacking.map(([channel, goal]) => `${channel} ${goal}\n`).join("");
+      const lines =
+        isAccepted && !running.includes(name) ? [acceptedLine] : lacking.map((one) => one.join(" "));
+      const text = lines.map((line) => `${line}\n`).join("");
       if (!shell) {
         if (problem && lacking.length > 0) warn(name, problem);
         return;
@@ -53,7 +55,10 @@ export async function holdPeers(
       await open(peer)
         .then((shell) => shell?.(script))
         .catch((error: unknown) => {
-          if (text === "") return;
+          if (text === "" || isAccepted)
+            return logWarning(
+              `${peer.name} may wait for blocks that it does not need, because its volume cannot be written (${shortReason(error)})\nRepair its disk, and run npx consortium service restart ${peer.name} --stack ${stack}`,
+            );
           if (running.includes(peer.name)) return warn(peer.name, shortReason(error));
           throw new Error(
             `${peer.name} was not started: it lacks revocations, and its volume cannot be written (${shortReason(error)})\nRepair its disk. To start it although it serves revoked keys at first, set ${acceptance(stack, "revoked-keys")}`,
@@ -65,7 +70,7 @@ export async function holdPeers(
 }
 
 const warn = (peer: string, reason: string) =>
-  logWarning(`${peer} may serve revoked keys until it has caught up: ${reason}`);
+  logWarning(`${peer} may serve revoked keys if it starts while it reaches no orderer: ${reason}`);
 
 /** Returns the height at which a peer has each channel's latest configuration. */
 async function configuredHeights(orderers: readonly StoredNode[]): Promise<Map<string, number>> {

@@ -13,51 +13,170 @@ export const peerDataPath = "/var/hyperledger/production";
 /** The file in a peer's volume with lines of `CHANNEL HEIGHT`, which it must reach before it serves a client. */
 export const awaitedFile = ".consortium-awaited";
 
+/** The line in {@link awaitedFile} with which a start within the hour awaits nothing. It is not a valid channel name. */
+export const acceptedLine = "ACCEPTED";
+
 /** The file in a peer's volume that describes the progress towards {@link awaitedFile}. It exists only meanwhile. */
 export const progressFile = ".consortium-progress";
+
+/**
+ * Has a directory for each channel, with `orderers` (lines of `HOST:PORT TLS_NAME`), their `ca.pem`, and `block` 0 if the
+ * next start must join the channel. It is in the volume, because a change to a container's files would restart the peer.
+ */
+const channelsDirectory = ".consortium-channels";
 
 /** Not 127.0.0.1, to which Kubernetes forwards ports, and on which a stack's only server may have clients. */
 const closedAddress = "127.255.0.1";
 
+const variables = (volume: string) =>
+  `set -e; v=${volume}; d=$v/ledgersData; channels=$v/${channelsDirectory}`;
+
 /**
- * Runs the peer on a loopback address until it has the awaited blocks. It still fetches blocks and private data, because
- * it dials the orderers and the other peers itself.
+ * `ask` reads the latest configuration of `$c` from its orderers. It takes the median, so that a minority can neither hide a
+ * revocation nor hold the peer. It sets `goal`, and keeps the last two lines of each CRL, which have its signature.
+ * `lacks FILE...` checks whether one of those lines is in none of the files.
  */
-const awaitBlocks = `
-height() {
+const readCrls = `
+t=$(mktemp -d); trap 'rm -rf $t' EXIT
+ask() {
+  number=$(while read -r address name; do
+    ! grep -qsxF -e "$address" $t/down || continue
+    if FABRIC_LOGGING_SPEC=info timeout 20 peer channel fetch config $t/block -c $c --bestEffort -o "$address" \\
+      --tls --ordererTLSHostnameOverride "$name" --cafile $channels/$c/ca.pem \\
+      --clientauth --certfile $CORE_PEER_TLS_CERT_FILE --keyfile $CORE_PEER_TLS_KEY_FILE </dev/null >$t/log 2>&1
+    then n=$(sed -n 's/.*last config block: \\([0-9]\\{1,15\\}\\).*/\\1/p' $t/log); cat $t/block >>$t/$c.$n; echo $n
+    else grep -q 'got status' $t/log || echo "$address" >>$t/down; echo "$address: $(tail -n 1 $t/log)" >$t/error
+    fi
+  done <$channels/$c/orderers | sort -n | awk '{ all[NR] = $1 } END { print all[int(NR / 2) + 1] }')
+  [ -n "$number" ] || { echo "no orderer of $c has delivered its revocations. $(cat $t/error)" >&2; return 1; }
+  goal=$((number + 1))
+  tr -c 'A-Za-z0-9+/= -' '\\n' <$t/$c.$number | awk '/END X509 CRL/ { print b; print a } NF { b = a; a = $0 }' >$t/$c.crls
+}
+lacks() {
+  while read -r line; do grep -qsF -e "$line" "$@" || return 0; done <$t/$c.crls
+  return 1
+}`;
+
+/**
+ * Adds what the orderers report to {@link awaitedFile}. The peer has a CRL if its newest block file has it, or if an earlier
+ * start has recorded it. If no orderer responds, the peer cannot know what it lacks, and a cold start must not wait.
+ */
+const learnGoals = `
+asked= joining=
+grep -qsx ${acceptedLine} $(find $v/${awaitedFile} -mmin -60 2>/dev/null) /dev/null || for c in $(ls $channels 2>/dev/null); do
+  case $paused in *" $c "*) continue ;; esac
+  [ -e $channels/$c/block ] || [ -d $d/chains/chains/$c ] || continue
+  ask || continue
+  asked="$asked $c"
+  if [ -e $channels/$c/block ]; then joining="$joining $c"
+  else lacks $d/crls/$c $(ls $d/chains/chains/$c/* | tail -n 1) || continue
+  fi
+  grep -qsxF "$c $goal" $v/${awaitedFile} || echo "$c $goal" >>$v/${awaitedFile}
+done`;
+
+/**
+ * Runs the peer on a loopback address. It still fetches blocks and private data, because it dials the orderers and the other
+ * peers itself. Only a local admin may join it, and no admin's key reaches a server. So for a join, this one process gets a
+ * local MSP in which the peer is its own admin.
+ */
+const startClosed = `
+closed=${closedAddress}:\${CORE_PEER_LISTENADDRESS##*:} msp=$CORE_PEER_MSPCONFIGPATH pid=
+call() {
   CORE_PEER_ADDRESS=$closed CORE_PEER_TLS_SERVERHOSTOVERRIDE=$CORE_PEER_ID \\
   CORE_PEER_TLS_CLIENTCERT_FILE=$CORE_PEER_TLS_CERT_FILE CORE_PEER_TLS_CLIENTKEY_FILE=$CORE_PEER_TLS_KEY_FILE \\
-    peer channel getinfo -c $c 2>/dev/null | sed -n 's/.*"height":\\([0-9]*\\).*/\\1/p'
+    peer channel "$@" </dev/null 2>&1
 }
-closed=${closedAddress}:\${CORE_PEER_LISTENADDRESS##*:}
-pid=
+start() {
+  CORE_PEER_MSPCONFIGPATH=$msp CORE_PEER_LISTENADDRESS=$closed "$@" &
+  pid=$!
+  trap 'kill $pid; wait $pid; exit' TERM
+}
+report() {
+  mib=$(awk '/^rchar/ { print int($2 / 8388608) * 8 }' /proc/$pid/io 2>/dev/null) || :
+  echo "serves no client until it has the revocations of $c: \${1:-has read \${mib:-0} MiB}" >$v/${progressFile}
+  kill -0 $pid
+  sleep 1
+}
+if [ -n "$joining" ]; then
+  mkdir $t/msp; ln -s $msp/* $t/msp; rm $t/msp/config.yaml; ln -s signcerts $t/msp/admincerts; msp=$t/msp
+  start "$@"
+  for c in $joining; do
+    until call list >/dev/null; do report; done
+    call join -b $channels/$c/block || :
+    rm $channels/$c/block
+  done
+fi`;
+
+/**
+ * Waits for the heights in {@link awaitedFile}. A peer refuses to tell its height before the block that admits it, and
+ * always if an ACL says so. The CRLs in its block files then count instead.
+ */
+const awaitGoals = `
+hasCrls() {
+  [ -e $t/$c.crls ] || return 1
+  files=$(ls -r $d/chains/chains/$c/* | awk -v first="$unread" '$0 >= first')
+  unread=$(echo "$files" | head -n 1)
+  ! lacks $files
+}
 [ ! -e $v/${awaitedFile} ] || while read -r c goal; do
   case $paused in *" $c "*) continue ;; esac
   [ -d $d/chains/chains/$c ] || continue
-  if [ -z "$pid" ]; then
-    CORE_PEER_LISTENADDRESS=$closed "$@" &
-    pid=$!
-    trap 'kill $pid; wait $pid; exit' TERM
-  fi
-  now=0
-  while [ "\${now:-0}" -lt "$goal" ]; do
-    echo "serves no client until it has the revocations of $c: height \${now:-0} of $goal" >$v/${progressFile}
-    kill -0 $pid
-    sleep 1
-    now=$(height)
+  [ -n "$pid" ] || start "$@"
+  unread=
+  while :; do
+    info=$(call getinfo -c $c) || :
+    now=$(echo "$info" | sed -n 's/.*"height":\\([0-9]*\\).*/\\1/p')
+    [ "\${now:-0}" -lt "$goal" ] || break
+    case $info in *"access denied"*) ! hasCrls || break ;; esac
+    report "\${now:+height $now of $goal}"
   done
 done <$v/${awaitedFile}
 [ -z "$pid" ] || { kill $pid; wait $pid || :; }
-rm -f $v/${awaitedFile} $v/${progressFile}`;
+for c in $asked; do mkdir -p $d/crls && cp $t/$c.crls $d/crls/$c || :; done
+rm -rf $t $v/${awaitedFile} $v/${progressFile} $channels/*/block`;
 
-/** Returns a start command that first fetches the blocks that {@link awaitedFile} lists, except those of paused channels. */
+const scriptOf = (...parts: readonly string[]) => parts.map((part) => part.trim()).join("\n");
+
+/** Returns a start command that serves no client until the peer has its channels' revocations, except in paused channels. */
 export function withAwaited(
   command: readonly string[],
   paused: readonly string[],
   volume = peerDataPath,
 ): string[] {
-  const variables = `set -e; v=${volume}; d=$v/ledgersData; paused=' ${paused.join(" ")} '`;
-  return ["sh", "-c", [variables, awaitBlocks.trim(), 'exec "$@"'].join("\n"), "sh", ...command];
+  const script = scriptOf(
+    `${variables(volume)}; paused=' ${paused.join(" ")} '; trap 'exit 143' TERM`,
+    readCrls,
+    learnGoals,
+    startClosed,
+    awaitGoals,
+    'exec "$@"',
+  );
+  return ["sh", "-c", script, "sh", ...command];
+}
+
+/** Returns a command for a running peer that stores its input as a file of {@link channelsDirectory}. */
+export function storeCommand(
+  channel: string,
+  file: "orderers" | "ca.pem" | "block",
+  volume = peerDataPath,
+): string[] {
+  const script = `${variables(volume)}; mkdir -p "$channels/$1"; cd "$channels/$1"; cat >new; sync new; mv new $2`;
+  return ["sh", "-c", script, "sh", channel, file];
+}
+
+/** Returns a command for a running peer that prints the names of its ledgers. */
+export function ledgersCommand(volume = peerDataPath): string[] {
+  return ["sh", "-c", `${variables(volume)}; [ ! -d $d/chains/chains ] || ls $d/chains/chains`];
+}
+
+/** Returns a command for a running peer that prints `lacks` if a channel has a CRL that the block on its input does not. */
+export function lacksCrlsCommand(channel: string, volume = peerDataPath): string[] {
+  const script = scriptOf(
+    variables(volume),
+    readCrls,
+    "c=$1; cat >$t/first; ask; ! lacks $t/first || echo lacks",
+  );
+  return ["sh", "-c", script, "sh", channel];
 }
 
 /**

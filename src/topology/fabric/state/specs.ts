@@ -151,9 +151,16 @@ export type RebuiltPeers = Readonly<Record<string, string>>;
 export interface JoinSpec extends PinnedChannel {
   readonly adminContext: AdminContext;
   readonly peers: readonly FabricNode[];
+  /** The peers' containers. States from before format 7 lack them. */
+  readonly containers: readonly (ServiceLocation & { readonly name: string })[];
   readonly rebuiltAt?: RebuiltPeers;
   /** Set if another owner created the channel: block 0 in base64, and the height and block that the peers must have. */
-  readonly invitation?: Pick<Invitation, "genesisBlock" | "height" | "block">;
+  readonly invitation?: Pick<Invitation, "genesisBlock" | "height" | "block"> & {
+    /** Each is `host:port`. */
+    readonly orderers: readonly string[];
+    /** The certificates of their TLS CAs, PEM. */
+    readonly tlsCaCertificate: string;
+  };
 }
 
 /** `fabric:AnchorPeers`: sets the organisation's anchor peers in the channel. Result `{ changed, revision }`. */
