@@ -112,7 +112,8 @@ async function expire(stage: ScenarioContext): Promise<void> {
   const before = await started();
   for (const command of stopping) {
     const { code, stdout, stderr } = await stack.tryConsortium(...command, "--yes");
-    findings.expect(code === 1, `${command.join(" ")}: exit status ${code}`);
+    // The backup is partial: it has only the state and the project.
+    findings.expect(code === (command[0] === "backup" ? 3 : 1), `${command.join(" ")}: exit status ${code}`);
     findings.expectOutput(stdout + stderr, "run pulumi up, which renews it");
     if (!isDeepStrictEqual(await started(), before)) throw new Error(`${command.join(" ")} stopped a node`);
   }
