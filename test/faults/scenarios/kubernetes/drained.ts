@@ -70,7 +70,7 @@ function nodesDrained(name: string, on: EnvironmentName, slow: { role: string; p
       );
       const leading = [await findNode(first), await findNode(second)] as const;
       const all = await kubectl(["get", "nodes", "--output=jsonpath={.items[*].metadata.name}"]);
-      const pods = await kubectl(["get", `node/${leading[0]}`, "--output=jsonpath={.spec.podCIDR}"]);
+      const pods = `${await field(first, ".status.podIP")}/24`;
       // The exporter still reaches the member, so only the member's lag can keep it from becoming ready.
       const rule = (action: string) =>
         runOnMachine(
@@ -99,6 +99,7 @@ function nodesDrained(name: string, on: EnvironmentName, slow: { role: string; p
         }),
       );
 
+      await waitUntilReady();
       await testEnv.stack.consortium("service", "stop", second, ...rest, "--accept=outage", "--yes");
       await sleep(30_000);
       const ready = await field(first, ".status.containerStatuses[0].ready");
