@@ -160,6 +160,7 @@ export interface RehearsedNode {
   /** Has only the copies, and where they run. */
   readonly plan: Plan;
   readonly copy: PlannedService;
+  /** Reading it throws for a service outside a quorum, such as a database. */
   readonly member: GateMember;
   /** Its connections end inside the sandbox. */
   readonly service: ServiceHandle;

@@ -138,7 +138,9 @@ function rehearseNode(
     const node: RehearsedNode = {
       plan: scratch.plan,
       copy,
-      member: gateMember(copy, serverOf(scratch.plan, copy)),
+      get member() {
+        return gateMember(copy, serverOf(scratch.plan, copy));
+      },
       service: await to(copy),
       blocks: manifest.blocks.filter(({ ledger }) => snapshot.ledgers?.includes(ledger)),
       async start() {

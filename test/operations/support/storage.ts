@@ -74,7 +74,8 @@ export class FakeStorage {
       },
       withSandbox: ({ services }, _site, work) =>
         work({
-          copies: services.map((one) => ({ ...one, container: "copy" })),
+          // Like a database, they have no port of a quorum's member.
+          copies: services.map((one) => ({ ...one, container: "copy", ports: [] })),
           start: async ({ name, command }) => {
             this.copyCommands.push(command);
             effects.record(`start copy of ${shortName(name)}`);
