@@ -156,6 +156,8 @@ describe("a server that had an orderer and the only peer of an organisation", ()
     for (const name of [orderer, peer]) stack.nodes.get(name).status = "absent";
     vi.spyOn(fabricCommandHooks.members ?? expect.unreachable(), "remove").mockResolvedValue();
     stack.effects.before("up --refresh", () => {
+      // The orderers' gate refuses any other change while a voter is empty.
+      expect(currentMode()).toMatchObject({ rebuilt: [orderer], held: orderers.slice(0, 2) });
       for (const name of [orderer, peer]) {
         volumes[`dev-${name}-ledger`] = "data";
         stack.nodes.get(name).status = "running";

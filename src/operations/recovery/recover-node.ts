@@ -1,10 +1,7 @@
-import { observe } from "../../actions/gates/observe.js";
 import { statusIn } from "../../state/status.js";
-import { isBroken } from "../../topology/health/quorum/health.js";
 import { quorumRulesOf } from "../../topology/networks.js";
 import { backupMethodOf } from "../../topology/plan/backup.js";
-import type { PlannedService } from "../../topology/plan/model/service.js";
-import { type CommandContext, quorumWithClient } from "../command-context.js";
+import type { CommandContext } from "../command-context.js";
 import {
   abandonable,
   cliCommand,
@@ -20,7 +17,7 @@ import { unreplicatedText } from "./lost-services.js";
 import { type ObservedMember, type ObservedRebuild, observeRebuild, quorumOf } from "./observe-rebuild.js";
 import { failedAdditions } from "./rebuild-decision.js";
 import { prepareRebuild, waitUntilRebuilt } from "./rebuild-member.js";
-import { inMode, type RepairUpdate, runUpdate } from "./update.js";
+import { inMode, type RepairUpdate, rebuildMode, runUpdate } from "./update.js";
 
 /** Rebuilds members from the others, in one update. */
 export const recoverNodeOperation = abandonable(
@@ -157,15 +154,7 @@ function rebuildPhase(
 ): OperationPhase<"rebuild"> {
   return {
     name: "rebuild",
-    async update() {
-      const voters = await Promise.all(rebuilt.map((one) => otherVoters(one, context)));
-      const names = rebuilt.map(({ name }) => name);
-      const held = [
-        ...voters.flat().filter((name) => !names.includes(name)),
-        ...(updated.omitted?.held ?? []),
-      ];
-      return { scope: "recovery", ...updated.omitted, held, rebuilt: names };
-    },
+    update: () => rebuildMode(rebuilt, updated, context),
     async run(signal) {
       await runUpdate(updated, signal, "--refresh");
       const waiting = statusIn(await exportState(stackRef)).waiting.map(({ line }) => line);
@@ -186,14 +175,4 @@ function releasePhase(updated: RepairUpdate): OperationPhase<"release-voters"> {
     update: inMode(updated, "all"),
     run: (signal) => runUpdate(updated, signal),
   };
-}
-
-/** Returns the members that must not be updated yet, because their votes are needed until `service` can vote. */
-async function otherVoters(service: PlannedService, context: CommandContext): Promise<string[]> {
-  const quorum = quorumWithClient(quorumOf(context.plan, service), context);
-  const health = await observe(quorum, context.runtime);
-  if (health.rules.afterLoss !== "rejoin") return [];
-  return quorum.members
-    .map(({ name }) => name)
-    .filter((name) => name !== service.name && !isBroken(quorum, name, health));
 }

@@ -1,19 +1,22 @@
 /** The updates that recoveries run. */
 
+import { observe } from "../../actions/gates/observe.js";
 import { parseJsonFields } from "../../actions/records/lease-scripts.js";
 import { throwOnErrors } from "../../config/load.js";
 import { logProgress, logWarning } from "../../runtime/scope.js";
 import type { StateExport } from "../../state/export.js";
 import { limitedTo, versionOf } from "../../state/export.js";
-import { type UpdateMode, unfinishedIn } from "../../state/journal.js";
+import { entryOf, type UpdateMode, unfinishedIn } from "../../state/journal.js";
 import { type Status, statusIn } from "../../state/status.js";
 import type { PreviewStep } from "../../state/targets.js";
 import { excludedUrns, volumeTargets } from "../../state/targets.js";
 import { completedSettings, genesisConflicts, isUpdateUnfinished } from "../../topology/changes/deployed.js";
 import { appliedInRecovery, appliedInRotation } from "../../topology/changes/summary/settings.js";
+import { isBroken } from "../../topology/health/quorum/health.js";
 import type { Plan } from "../../topology/plan/model/plan.js";
 import type { PlannedService } from "../../topology/plan/model/service.js";
 import { isMonitoringOnly } from "../../topology/plan/monitoring/roles.js";
+import { type CommandContext, quorumWithClient } from "../command-context.js";
 import { UsageError } from "../errors.js";
 import { movedServers } from "../inspect/ssh-addresses.js";
 import { commandHooks } from "../networks.js";
@@ -65,7 +68,11 @@ function isReverted(stackRef: StackRef, status: Status): boolean {
 export interface RepairUpdate extends StackRef {
   /** What it leaves alone, because other servers are unreachable. */
   readonly omitted?: Pick<UpdateMode, "unreachable" | "held">;
+  /** Set if it also starts the members that an unfinished `recover node` has prepared. Returns its mode. */
+  readonly withPrepared?: () => Promise<Mode>;
 }
+
+type Mode = Omit<UpdateMode, "host" | "pid">;
 
 /**
  * Checks what a repair's update needs, before the repair changes anything. The update is limited to the network's
@@ -74,9 +81,10 @@ export interface RepairUpdate extends StackRef {
  * @throws ConfigurationError if the update would refuse the stack file
  */
 export async function stackToRepair(
-  { stackRef: given, observed, context: { plan }, once, accepted }: OperationRequest<unknown>,
+  { stackRef: given, observed, context, journal, once, accepted }: OperationRequest<unknown>,
   repaired: readonly PlannedService[],
 ): Promise<RepairUpdate> {
+  const { plan } = context;
   const state = await exportState(observed);
   return once(`update ${versionOf(state)}`, async () => {
     // The update has no preview and follows the destructive step, so a compile error would stop the repair halfway.
@@ -105,7 +113,15 @@ export async function stackToRepair(
     if (refusals.length === 0)
       refusals.push(...(await imageRefusals(given, plan, status, { repaired, unreachable })));
     if (refusals.length > 0) throw new Refused(refusals);
-    return unreachable.length > 0 ? { ...stackRef, ...omitting(plan, state, needed, unreachable) } : stackRef;
+    const update: RepairUpdate =
+      unreachable.length > 0 ? { ...stackRef, ...omitting(plan, state, needed, unreachable) } : stackRef;
+    const rebuild = entryOf<readonly string[]>(journal, "recover node");
+    const prepared = plan.services.filter(
+      (one) => rebuild?.phase === "waiting" && rebuild.facts.includes(one.name) && !needed.includes(one),
+    );
+    return prepared.length > 0
+      ? { ...update, withPrepared: () => rebuildMode(prepared, update, context) }
+      : update;
   });
 }
 
@@ -166,8 +182,28 @@ export function runUpdate(stackRef: StackRef, signal: AbortSignal, ...options: s
 
 /** Returns the `update` of a phase. */
 export const inMode =
-  ({ omitted }: RepairUpdate, scope: UpdateMode["scope"]) =>
-  async () => ({ scope, ...omitted });
+  ({ omitted, withPrepared }: RepairUpdate, scope: UpdateMode["scope"]) =>
+  async (): Promise<Mode> =>
+    scope === "recovery" && withPrepared ? withPrepared() : { scope, ...omitted };
+
+/** Returns the mode in which members start with empty volumes. The other voters stay as they are, until these can vote. */
+export async function rebuildMode(
+  members: readonly PlannedService[],
+  { omitted }: RepairUpdate,
+  context: CommandContext,
+): Promise<Mode> {
+  const rebuilt = members.map(({ name }) => name);
+  const voters = context.plan.quorums
+    .filter((planned) => planned.members.some(({ name }) => rebuilt.includes(name)))
+    .map(async (planned) => {
+      const quorum = quorumWithClient(planned, context);
+      const health = await observe(quorum, context.runtime);
+      const names = health.rules.afterLoss === "rejoin" ? quorum.members.map(({ name }) => name) : [];
+      return names.filter((name) => !rebuilt.includes(name) && !isBroken(quorum, name, health));
+    });
+  const held = [...(await Promise.all(voters)).flat(), ...(omitted?.held ?? [])];
+  return { scope: "recovery", ...omitted, held, rebuilt };
+}
 
 /** Returns the phase that prepares the servers, and creates the missing volumes. */
 export function volumesPhase(stackRef: RepairUpdate): OperationPhase<"volumes"> {
