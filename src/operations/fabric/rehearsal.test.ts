@@ -31,6 +31,7 @@ function copyOf(name: string, { log = "", metrics = "" }, blocks: RehearsedNode[
     return socket;
   };
   return {
+    plan,
     copy: plan.services.find((one) => one.name === name) ?? expect.unreachable(),
     member: { server: {}, operations: { host: "127.0.0.1", port: 9443 } },
     service: { state: async () => ({ status: "running" }), searchLog: async () => log, dial },

@@ -86,6 +86,4 @@ export interface StatusReport extends Readonly<Record<string, unknown>> {
   readonly unfinished?: readonly UnfinishedWork[];
   /** The commands that lead to a healthy network, the most urgent first. */
   readonly next?: readonly string[];
-  /** Set if an update is running or was killed. The commands in `next` apply only if it was killed. */
-  readonly isUpdating?: true;
 }
