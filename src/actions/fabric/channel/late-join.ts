@@ -155,7 +155,5 @@ async function restartAndWait({ peer, blocks }: Restart, runtime: Runtime): Prom
   );
   const ledgers = await ledgersOf(peer, runtime);
   if (channels.some((channel) => !ledgers.includes(channel)))
-    throw new Error(
-      `${title}. Its log has the cause: npx consortium service logs ${name} --stack ${quorum.stack}`,
-    );
+    throw new Error(`${title}. Its log has the cause: npx consortium logs ${name} --stack ${quorum.stack}`);
 }
