@@ -160,7 +160,10 @@ test("a member whose disk hangs is reported until a write succeeds", async () =>
 });
 
 /** Starts an evaluator of a channel with the peers `a` and `b`, whose server reports this about each. */
-async function evaluatePeers(reportOn: (peer: string) => object): Promise<Server> {
+async function evaluatePeers(
+  reportOn: (peer: string) => object,
+  needed: readonly string[] = [],
+): Promise<Server> {
   const names = ["a", "b"];
   const reporter = createHttpsServer({ cert: pem, key: keyPem }, (_request, response) => {
     const services = Object.fromEntries(names.map((name) => [name, { passes: true, ...reportOn(name) }]));
@@ -169,10 +172,12 @@ async function evaluatePeers(reportOn: (peer: string) => object): Promise<Server
   await once(reporter.listen(0, host), "listening");
   onTestFinished(() => void reporter.close());
   const services = names.map((service) => ({ service, role: "peer", server: "s1", organization: "Org1" }));
-  const nodes = names.map((name) => ({ name, principals: [], sidecars: [] }));
+  const nodes = names.map((name) => ({ name, principals: [name], sidecars: [], upstream: [] }));
+  const requirements = needed.map((policy) => ({ title: policy, policy }));
   return startEvaluator(0, {
     exporters: [{ server: "s1", host, port: portOf(reporter), services }],
-    channels: [{ name: "one", title: "channel one", nodes, external: [], quorums: [], requirements: [] }],
+    channels: [{ name: "one", title: "channel one", nodes, external: [], quorums: [], requirements }],
+    quorums: [{ name: "peers", kind: "peer", members: nodes }],
   });
 }
 
@@ -197,4 +202,15 @@ test("a peer that reaches no orderer is reported, although its channel is availa
   expect((await scrape(evaluator)).match(/^consortium_service_cut_off.*/gm)).toEqual([
     'consortium_service_cut_off{service="b",channel="one"} 1',
   ]);
+});
+
+test("a channel is unavailable while a peer that it needs gets no blocks", async () => {
+  let height = 62;
+  const reportOn = (peer: string) => ({
+    member: { serves: true, heights: { one: peer === "b" ? height : 68 } },
+  });
+  const evaluator = await evaluatePeers(reportOn, ["b"]);
+  await expectMetric(evaluator, "channel_unavailable", 1);
+  height = 68;
+  await expectMetric(evaluator, "channel_unavailable", 0);
 });

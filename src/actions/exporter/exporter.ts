@@ -12,9 +12,9 @@ import { httpGetUpTo, shortReason } from "../../runtime/exchange.js";
 import { limits } from "../../runtime/limits.js";
 import { asOperationsClient } from "../../runtime/operations-client.js";
 import type { ServiceHandle } from "../../runtime/runtime.js";
-import type { MemberProbeResult } from "../../topology/health/quorum/rules.js";
+import type { Heights, MemberProbeResult } from "../../topology/health/quorum/rules.js";
 import { isReadOnly } from "../../topology/health/status/read-only.js";
-import { networkMetrics } from "../../topology/plan/monitoring/metrics.js";
+import { highestIn, networkMetrics } from "../../topology/plan/monitoring/metrics.js";
 import { signalPrefix } from "../../topology/plan/monitoring/signals.js";
 import type {
   ExporterConfig,
@@ -37,6 +37,9 @@ const intervalMs = 5000;
 
 /** How long an exporter's last report stays valid, so that replacing exporters does not look like a lost quorum. */
 const reportValidMs = 30_000;
+
+/** How long a node may lack a block and still serve its channel. It exceeds the age of any valid report. */
+const catchUpMs = 60_000;
 
 /** A broker with 1,000 channels reports about 80 KiB. */
 const reportBytes = 512 * 1024;
@@ -258,22 +261,21 @@ async function evaluator(
   const kinds = new Map(
     await Promise.all(network.quorums.map(async ({ kind }) => [kind, await loadQuorumProbe(kind)] as const)),
   );
+  const latest = new Map<string, { readonly report: ExporterReport; readonly atMs: number }>();
+  const recentReports = () =>
+    new Map(
+      [...latest]
+        .filter(([, { atMs }]) => Date.now() - atMs < reportValidMs)
+        .map(([server, { report }]) => [server, report]),
+    );
   const validations = new ValidationComparison(network.channels);
   let disagreements = validations.compare();
+  const earlier: Heights[] = [];
+  let heights: Heights | undefined;
   void repeat(async () => {
     disagreements = validations.compare();
+    if (earlier.push(highestIn(network, recentReports())) > catchUpMs / intervalMs) heights = earlier.shift();
   });
-  const render = (reports: ReadonlyMap<string, ExporterReport>) =>
-    networkMetrics(network, {
-      reports,
-      kinds,
-      certificates,
-      trust,
-      disagreements,
-      startedMs,
-      nowMs: Date.now(),
-    });
-  const latest = new Map<string, { readonly report: ExporterReport; readonly atMs: number }>();
   const problems = new Map<string, string>();
   for (const { server, host, port, services: probed } of network.exporters) {
     const fetchReport = async (): Promise<ExporterReport> => {
@@ -300,9 +302,18 @@ async function evaluator(
     });
   }
   return async () => {
-    const recent = [...latest].filter(([, { atMs }]) => Date.now() - atMs < reportValidMs);
-    if (recent.length < network.exporters.length && Date.now() - startedMs < reportValidMs)
+    const [reports, nowMs] = [recentReports(), Date.now()];
+    if (reports.size < network.exporters.length && nowMs - startedMs < reportValidMs)
       throw new Error("waiting for the other exporters");
-    return render(new Map(recent.map(([server, { report }]) => [server, report])));
+    return networkMetrics(network, {
+      reports,
+      kinds,
+      certificates,
+      trust,
+      heights,
+      disagreements,
+      startedMs,
+      nowMs,
+    });
   };
 }

@@ -11,7 +11,7 @@ import {
   whyDown,
 } from "../quorum/health.js";
 import { heightsOf, toleratedLag } from "../quorum/heights.js";
-import type { Health, Quorum } from "../quorum/rules.js";
+import type { Health, Heights, Quorum } from "../quorum/rules.js";
 
 /** What is known about a network. Whatever it omits is assumed to work. */
 export interface ChannelObservation {
@@ -20,6 +20,8 @@ export interface ChannelObservation {
   readonly faults?: ReadonlyMap<string, Fault>;
   /** The channels whose ordering service a node does not reach, by node. */
   readonly cutOff?: CutOff | undefined;
+  /** The greatest height of each channel some time ago, which every node has had time to reach. */
+  readonly heights?: Heights | undefined;
   /** Services that count as repaired, because they are restarted first. */
   readonly repaired?: readonly string[];
 }
@@ -136,10 +138,24 @@ export function nodesCutOff(channel: Channel, observed: ChannelObservation): str
   return channel.nodes.flatMap(({ name }) => (isCutOff(channel, name, observed) ? name : []));
 }
 
+/**
+ * Returns the faults of nodes that reach an ordering service, but do not get or commit its blocks. One stays connected to
+ * a member that has lost touch with the others, and then never learns of a commit.
+ */
+function nodesBehind(channel: Channel, observed: ChannelObservation): [string, Fault][] {
+  const target = observed.heights?.[channel.name] ?? 0;
+  return channel.nodes.flatMap(({ name, upstream }): [string, Fault][] => {
+    const health = upstream && healthOf(observed, name);
+    const height = (health && heightsOf(health, name)[channel.name]) ?? target;
+    return height < target ? [[name, { state: "down", reason: `height ${height} of ${target}` }]] : [];
+  });
+}
+
 /** Evaluates whether a channel can order, and whether its serving nodes satisfy every requirement. */
 export function availabilityOf(channel: Channel, observed: ChannelObservation): Availability {
   const ordering = orderingProblems(channel, observed);
-  const faults = new Map([
+  const faults = new Map<string, Fault>([
+    ...nodesBehind(channel, observed),
     ...nodesCutOff(channel, observed).map((name) => [name, { state: "down", reason: cutOffReason }] as const),
     ...(observed.faults ?? []),
   ]);

@@ -3,7 +3,7 @@
 import { availabilityOf, type ChannelObservation, nodesCutOff } from "../../health/availability/evaluate.js";
 import { isBroken, isUnconfirmed, isUp } from "../../health/quorum/health.js";
 import { unmetQuorumConditions } from "../../health/quorum/in-sync.js";
-import type { Health, MemberProbeResult, Quorum, QuorumRules } from "../../health/quorum/rules.js";
+import type { Health, Heights, MemberProbeResult, Quorum, QuorumRules } from "../../health/quorum/rules.js";
 import type { Fault } from "../model/channel.js";
 import { maintenanceMs, signalName } from "./signals.js";
 import type { EnforcedTrust, TrustByLedger } from "./trust.js";
@@ -48,6 +48,8 @@ export interface Readings {
   readonly kinds: ReadonlyMap<string, { readonly rules: QuorumRules; readonly silent: object }>;
   readonly certificates: readonly MonitoredCertificate[];
   readonly trust: TrustByLedger<EnforcedTrust>;
+  /** The {@link highestIn} the reports of a minute ago. */
+  readonly heights?: Heights | undefined;
   readonly disagreements: readonly Disagreement[];
   readonly startedMs: number;
   readonly nowMs: number;
@@ -62,6 +64,16 @@ const maxDisks = 100;
 
 /** Reports are untrusted, and `Number` throws for some objects. */
 const numberIn = (value: unknown) => (typeof value === "number" ? value : Number.NaN);
+
+/** Returns the greatest reported height of each channel. */
+export function highestIn({ exporters, channels }: MonitoredNetwork, reports: Readings["reports"]): Heights {
+  const all = exporters.flatMap(({ server, services }) =>
+    services.map(({ service }) => reports.get(server)?.services[service]?.member?.heights),
+  );
+  return Object.fromEntries(
+    channels.map(({ name }) => [name, Math.max(0, ...all.map((heights) => numberIn(heights?.[name]) || 0))]),
+  );
+}
 
 /** Returns the network's metrics in Prometheus's text format. */
 export function networkMetrics(
@@ -134,7 +146,7 @@ export function networkMetrics(
       );
     }
 
-  samples.push(...channelSamples(channels, services, observed));
+  samples.push(...channelSamples(channels, services, { quorums: observed, heights: readings.heights }));
 
   for (const [name, { labels, report }] of services)
     if (report?.services[name])
@@ -153,7 +165,7 @@ export function networkMetrics(
 function channelSamples(
   channels: MonitoredNetwork["channels"],
   services: ReadonlyMap<string, { readonly report: ExporterReport | undefined }>,
-  quorums: ChannelObservation["quorums"],
+  { quorums, heights }: Pick<ChannelObservation, "quorums" | "heights">,
 ): Sample[] {
   const faults = new Map<string, Fault>();
   for (const [name, { report }] of services)
@@ -166,7 +178,7 @@ function channelSamples(
     let state = "unknown";
     let isolated: readonly string[] = [];
     try {
-      state = availabilityOf(channel, { quorums, faults, cutOff }).state;
+      state = availabilityOf(channel, { quorums, faults, cutOff, heights }).state;
       isolated = nodesCutOff(channel, { quorums, cutOff }).filter((name) => !faults.has(name));
     } catch {
       // A malformed report leaves the state unknown.

@@ -1,11 +1,12 @@
 import { describe, expect, test } from "vitest";
 import { journalWith } from "../../../../state/testing.js";
 import type { Health } from "../../../health/quorum/rules.js";
-import { toleranceFindings } from "../../../health/status/evaluate.js";
+import { statusOf, toleranceFindings } from "../../../health/status/evaluate.js";
 import type { ObservedQuorum } from "../../../health/status/observed.js";
 import { healthyObservation, plan } from "../../../health/status/testing.js";
 import { fabricPlanOf, referenceStack } from "../../../testing/stack.js";
 import { type BftResponse, bftRules } from "../quorums/bft.js";
+import { ordererRules, peerRules } from "../quorums/ledgers.js";
 import { fabricStatus, migrationFindings } from "./status.js";
 
 describe("bft", () => {
@@ -84,4 +85,20 @@ describe("migration", () => {
       );
     },
   );
+});
+
+test.each([
+  { height: 68, state: "available" },
+  { height: 62, state: "unavailable" },
+])("a channel with 68 blocks whose peers stay at height $height is $state", ({ height, state }) => {
+  const channel = plan.networks.fabric?.channels[0]?.name ?? "";
+  const running = { container: { status: "running", restarts: 0 }, serves: true } as const;
+  const quorums = plan.quorums.map(({ name, kind, members }): ObservedQuorum => {
+    const heights = { [channel]: kind === peerRules.kind ? height : 68 };
+    const responses = Object.fromEntries(members.map((one) => [one.name, { ...running, heights }]));
+    const rules = kind === peerRules.kind ? peerRules : ordererRules;
+    return { name, quorum: { members }, health: { rules, members: responses } as Health };
+  });
+  const observed = healthyObservation({ quorums, heights: { [channel]: 68 } });
+  expect(statusOf(plan, plan.services, observed).channels[0]?.state).toBe(state);
 });
