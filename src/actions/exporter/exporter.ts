@@ -302,7 +302,8 @@ async function evaluator(
     });
   }
   return async () => {
-    const [reports, nowMs] = [recentReports(), Date.now()];
+    const reports = recentReports();
+    const nowMs = Date.now();
     if (reports.size < network.exporters.length && nowMs - startedMs < reportValidMs)
       throw new Error("waiting for the other exporters");
     return networkMetrics(network, {

@@ -156,8 +156,7 @@ async function startJob(plan: ClusterPlan, service: PlannedService, pass: JobPas
   const { labels, ...head } = helperMetadata(helper.name, metadata);
   const directory = jobDirectory(service);
   // A new volume is provisioned where its first pod runs, so a restore needs the member's anti-affinity.
-  const writes = pass === "restore" || pass === "copy";
-  const spreads = writes && (workload !== undefined || pod === undefined);
+  const spreads = pass === "restore" || pass === "copy";
   const manifest = (size: unknown) => ({
     metadata: {
       ...head,
@@ -191,7 +190,7 @@ async function startJob(plan: ClusterPlan, service: PlannedService, pass: JobPas
               name: `data-${index}`,
               mountPath: `${directory}/${index}`,
               subPath: "data",
-              readOnly: !writes,
+              readOnly: !spreads,
             })),
           ],
         },

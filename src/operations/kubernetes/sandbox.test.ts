@@ -2,10 +2,12 @@ import type { V1Pod } from "@kubernetes/client-node";
 import { afterEach, expect, test, vi } from "vitest";
 import * as client from "../../runtime/kubernetes/api.js";
 import { ClusterError } from "../../runtime/kubernetes/errors.js";
+import * as status from "../../state/status.js";
 import { podOf } from "../../topology/plan/kubernetes/pods.js";
 import { clusterPlan, images } from "../../topology/plan/kubernetes/testing.js";
 import { deploymentSpec } from "../../topology/plan/kubernetes/workloads.js";
 import type { Sandbox } from "../target-operations.js";
+import { clusterBackup } from "./backup.js";
 import { withPodSandbox } from "./sandbox.js";
 
 const plan = clusterPlan({
@@ -33,7 +35,9 @@ function useCluster(admits: (plural: string) => boolean = () => true) {
     async send(_method: string, path: string, body: V1Pod) {
       const plural = path.split("/").at(-1) ?? "";
       if (!admits(plural)) throw new ClusterError("exceeded quota", 403);
-      const status = { containerStatuses: [{ name: "peer", state: { running: {} } }] };
+      const status = {
+        containerStatuses: body.spec?.containers?.map(({ name }) => ({ name, state: { running: {} } })),
+      };
       const object = { ...body, metadata: { ...body.metadata, uid: "uid" }, status } as V1Pod;
       objects.set(`${plural}/${body.metadata?.name}`, object);
       return object;
@@ -68,6 +72,23 @@ test("a copy reaches nothing, uses no claim of its node, and belongs to a Job th
   expect([...created.values()].map((one) => one.metadata?.ownerReferences?.[0]?.kind)).toEqual(
     Array(4).fill("Job"),
   );
+});
+
+test("restic's pod writes to the copy's claims, with its SELinux level, and is no member of a quorum", async () => {
+  const objects = useCluster();
+  const preflight = { restic: { image: images.of(deployed.main), login: false } };
+  vi.spyOn(status, "statusIn").mockReturnValue({ preflight } as never);
+  const [own, job] = await inSandbox(async ({ copies, locations }) => {
+    const scratch = { ...plan, services: copies, ...locations } as typeof plan;
+    await clusterBackup(scratch).openJob(copies.at(-1) ?? deployed.main, "restore", {}, {} as never);
+    return [objects.get(`pods/${copy}`), objects.get(`pods/${copy}-restic`)];
+  });
+  expect(job?.metadata?.ownerReferences).toMatchObject([{ kind: "Job" }]);
+  expect(job?.metadata?.labels?.["consortium.quorum"]).toBeUndefined();
+  expect(job?.spec?.containers[0]?.volumeMounts?.at(-1)).toMatchObject({ name: "data-0", readOnly: false });
+  expect(job?.spec?.securityContext?.seLinuxOptions).toEqual({
+    level: own?.spec?.securityContext?.seLinuxOptions?.level ?? expect.unreachable(),
+  });
 });
 
 test("a cluster without room for the copy gets no download, and keeps nothing", async () => {

@@ -32,7 +32,7 @@ export function podOf(
   const sidecars = inside.flatMap((service) => sidecarsOf(service, inside));
   const main = inside.find((service) => !sidecars.includes(service));
   if (!pod || !main) throw new Error(`no pod ${name} in the plan`);
-  const quorum = quorums.find(({ members }) => members.some((member) => member.name === main.name));
+  const quorum = quorums.find(({ members }) => members.some((member) => member.server === name));
   const served = services.find((service) => service.name === main.belongsTo);
   const layers = [cluster, ...[...sidecars, main].flatMap(({ role }) => cluster.roles[role] ?? [])];
   const last = (key: "priorityClass" | "serviceAccount") => layers.flatMap((one) => one[key] ?? []).at(-1);
