@@ -13,7 +13,7 @@ import { withRuntime } from "../../runtime/create-runtime.js";
 import { sanitize } from "../../runtime/sanitize.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { alertSubjectOf, grafanaDashboard, ruleGroupsOf } from "../../topology/plan/monitoring/alerts.js";
-import { scrapeConfig } from "../../topology/plan/monitoring/plan.js";
+import { scrapeConfig } from "../../topology/plan/monitoring/prometheus.js";
 import type { TlsFiles } from "../../topology/plan/monitoring/types.js";
 import type { CliCommand, ParentCommand } from "../command.js";
 

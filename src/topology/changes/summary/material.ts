@@ -5,8 +5,8 @@ import { leafLifetime, networkTypes } from "../../networks.js";
 import { registryMaterial } from "../../plan/images/registry.js";
 import { certificateSource, type MaterialSources, mergeSources } from "../../plan/model/material.js";
 import type { Plan } from "../../plan/model/plan.js";
-import { monitoringMaterial } from "../../plan/monitoring/plan.js";
 import { hasExporter } from "../../plan/monitoring/roles.js";
+import { monitoringMaterial } from "../../plan/monitoring/service-parts.js";
 import { byName } from "../../plan/names.js";
 import type { UpdateConditions } from "../update-conditions.js";
 

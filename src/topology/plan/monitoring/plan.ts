@@ -4,26 +4,32 @@
  */
 
 import { dirname } from "node:path/posix";
-import { stringify } from "yaml";
 import { monitoring as monitoringSchema } from "../../../config/monitoring-schema.js";
-import { limitsFor } from "../../../config/tiers.js";
-import { endpoint } from "../../../runtime/endpoint.js";
 import { localAddress } from "../../../runtime/host.js";
 import { operationsClient } from "../../../runtime/kubernetes/operations-port.js";
 import { storedPaths } from "../../../runtime/stored-names.js";
 import { diskProbeDirectory } from "../../../runtime/volume-directory.js";
 import { channelsOf, upstreamOf } from "../../health/availability/channels.js";
 import { networkTypes, traitsOf } from "../../networks.js";
-import { containerOf, dataVolume, limitsOf, type StackBase } from "../context.js";
+import type { StackBase } from "../context.js";
 import { registryRole } from "../images/registry-role.js";
 import type { Networks } from "../model/plan.js";
 import { memberPortsOf, type PlannedQuorum } from "../model/quorum.js";
-import type { PlannedFile, PlannedPort, PlannedService, ReadyCheck } from "../model/service.js";
+import type { PlannedPort, PlannedService, ReadyCheck } from "../model/service.js";
 import { byName } from "../names.js";
 import { planAddresses } from "../placement/servers.js";
-import { ruleGroupsOf } from "./alerts.js";
+import { nodeExporter, prometheusServices } from "./prometheus.js";
 import { readinessPort } from "./readiness.js";
-import { hasExporter, type MonitoringRole, monitoringPhase } from "./roles.js";
+import { hasExporter } from "./roles.js";
+import {
+  baseService,
+  clientFiles,
+  directory,
+  materialFile,
+  monitoringMaterial,
+  textFile,
+  tlsFiles,
+} from "./service-parts.js";
 import { signalsDirectory } from "./signals.js";
 import type {
   ExporterConfig,
@@ -32,24 +38,7 @@ import type {
   ProbedService,
   ScrapeTarget,
   ServiceLabels,
-  TlsFiles,
 } from "./types.js";
-
-/** The names by which the plan refers to content that the component provides. */
-export const monitoringMaterial = {
-  script: "monitoring/exporter",
-  certificates: "monitoring/certificates",
-  trust: "monitoring/trust",
-  alertmanager: "monitoring/alertmanager",
-  /** The files of `client`, or of an exporter by its service name. */
-  tls: (holder: string): TlsFiles => ({
-    ca: "monitoring/ca",
-    certificate: `monitoring/${holder}/certificate`,
-    key: `monitoring/${holder}/key`,
-  }),
-} as const;
-
-const directory = "/etc/consortium";
 
 /** The name of the only exporter on a cluster, and of its pod. */
 const exporterPod = "exporter";
@@ -74,8 +63,6 @@ interface Site {
   readonly port: number;
   readonly probed: readonly (NonNullable<ReturnType<typeof probeOf>> & { readonly labels: ServiceLabels })[];
 }
-
-const clientFiles = () => tlsFiles("client", monitoringMaterial.tls("client"));
 
 /** Returns the monitoring services and targets, or undefined if the stack has no exporter. */
 export function planMonitoring(
@@ -370,169 +357,4 @@ function operationsFiles({ port }: PlannedPort) {
   const certificate = materialFile("operations.crt", "0600", operationsClient.material.certificate);
   const key = materialFile("operations.key", "0600", operationsClient.material.key);
   return { files: [certificate, key], paths: { port, certificate: certificate.path, key: key.path } };
-}
-
-function baseService(context: StackBase, role: MonitoringRole, name: string, server: string): PlannedService {
-  return {
-    name,
-    container: containerOf(context, name),
-    role,
-    phase: monitoringPhase,
-    server,
-    image: role,
-    command: [],
-    env: {},
-    hosts: {},
-    volumes: [],
-    files: [],
-    ports: [],
-    stopSeconds: 10,
-    // An exporter reserves no CPU, so that it fits on a server that its nodes fill. This is the weight of 0.1 CPUs.
-    limits: { ...limitsOf(context, role), cpuWeight: 102 },
-  };
-}
-
-/** The collectors of node_exporter that the rules and the usual dashboards need. */
-const collectors = [
-  "cpu",
-  "diskstats",
-  "filesystem",
-  "loadavg",
-  "meminfo",
-  "netdev",
-  "stat",
-  "time",
-  "uname",
-];
-
-function nodeExporter(context: StackBase, server: string): PlannedService {
-  // Not 9100, which the user's own node_exporter may have.
-  const port = context.placement.ownPort("metrics", context.ports.allocate(server, 9191));
-  return {
-    ...baseService(context, "node-exporter", `node-exporter-${server}`, server),
-    command: [
-      `--web.listen-address=${port.address}:${port.port}`,
-      "--web.disable-exporter-metrics",
-      "--path.rootfs=/host",
-      "--collector.disable-defaults",
-      ...collectors.map((name) => `--collector.${name}`),
-      "--collector.filesystem.mount-points-exclude=^/(dev|proc|sys|run|etc|snap|var/lib/docker/(overlay2|containers))($|/)",
-    ],
-    // The image's user is nobody, which cannot read keys or ledgers there.
-    binds: [{ from: "/", path: "/host", access: "read" }],
-    ports: [port],
-    ready: [{ kind: "http", host: port.address, port: port.port, path: "/" }],
-  };
-}
-
-/** Returns a Prometheus `scrape_config`. @param tls the paths of the client's files */
-export function scrapeConfig(stack: string, targets: readonly ScrapeTarget[], tls: TlsFiles) {
-  return {
-    job_name: `consortium-${stack}`,
-    scrape_interval: "10s",
-    scrape_timeout: "8s",
-    // One server must not exhaust the memory of Prometheus.
-    sample_limit: 100_000,
-    body_size_limit: "16MB",
-    scheme: "https",
-    tls_config: { ca_file: tls.ca, cert_file: tls.certificate, key_file: tls.key },
-    static_configs: targets.map(({ host, port, path, labels }) => ({
-      targets: [endpoint(host, port)],
-      // The targets of one exporter differ only in their paths.
-      labels: { __metrics_path__: path, instance: labels.service ?? "network", ...labels },
-    })),
-  };
-}
-
-/** Both listen on loopback, because neither has authentication. */
-function prometheusServices(
-  context: StackBase,
-  server: string,
-  targets: readonly ScrapeTarget[],
-  networks: Networks,
-): PlannedService[] {
-  const { stack, settings, placement, ports } = context;
-  const { retention = 0, runbookUrl = "" } = settings.monitoring ?? {};
-  const service = (role: MonitoringRole, preferred: number) => {
-    const port = placement.ownPort("http", ports.allocate(server, preferred));
-    const ready: ReadyCheck = { kind: "http", host: port.address, port: port.port, path: "/-/ready" };
-    return {
-      ...baseService(context, role, role, server),
-      command: [
-        `--config.file=${directory}/${role}.yml`,
-        `--web.listen-address=${port.address}:${port.port}`,
-      ],
-      // Uploaded files belong to root, and the image's user could not read the keys.
-      options: { user: "0" },
-      volumes: [dataVolume(context, role, "data", "/data")],
-      ports: [port],
-      ready: [ready],
-      at: `${port.address}:${port.port}`,
-    };
-  };
-  const { at: alertsAt, ...alertmanager } = service("alertmanager", 9093);
-  const { at: _, ...prometheus } = service("prometheus", 9090);
-  const client = clientFiles();
-  const configuration = {
-    rule_files: [`${directory}/rules.yml`],
-    alerting: { alertmanagers: [{ static_configs: [{ targets: [alertsAt] }] }] },
-    scrape_configs: [scrapeConfig(stack, targets, client.paths)],
-  };
-  const backup = settings.backup && { backup: { maxAgeMs: settings.backup.maxAge } };
-  const { receiverCa } = context.packages;
-  const ca = receiverCa === undefined ? undefined : textFile("receiver-ca.crt", receiverCa);
-  const sizeMiB = Math.floor(0.8 * limitsFor(context.tier, "prometheus").diskMiB);
-  return [
-    {
-      ...alertmanager,
-      // Only the debug level logs every delivered notification, which `status` reads.
-      command: [
-        ...alertmanager.command,
-        "--storage.path=/data",
-        "--cluster.listen-address=",
-        "--log.level=debug",
-      ],
-      // Go uses this file for every TLS connection, and still reads the public CAs in /etc/ssl/certs.
-      env: ca ? { SSL_CERT_FILE: ca.path } : {},
-      files: [materialFile("alertmanager.yml", "0600", monitoringMaterial.alertmanager), ...(ca ? [ca] : [])],
-    },
-    {
-      ...prometheus,
-      command: [
-        ...prometheus.command,
-        "--storage.tsdb.path=/data",
-        `--storage.tsdb.retention.time=${Math.ceil(retention / 1000)}s`,
-        `--storage.tsdb.retention.size=${sizeMiB}MB`,
-      ],
-      files: [
-        textFile("prometheus.yml", stringify(configuration)),
-        textFile(
-          "rules.yml",
-          stringify(
-            ruleGroupsOf({ stack, ...backup, networks, runbookUrl, thresholds: settings.thresholds }),
-            { lineWidth: 0 },
-          ),
-        ),
-        ...client.files,
-      ],
-      stopSeconds: 60,
-    },
-  ];
-}
-
-function tlsFiles(name: string, { ca, certificate, key }: TlsFiles) {
-  const files = [
-    materialFile(`${name}-ca.crt`, "0644", ca),
-    materialFile(`${name}.crt`, "0644", certificate),
-    materialFile(`${name}.key`, "0600", key),
-  ] as const;
-  return { files, paths: { ca: files[0].path, certificate: files[1].path, key: files[2].path } };
-}
-
-function materialFile(file: string, mode: PlannedFile["mode"], name: string): PlannedFile {
-  return { path: `${directory}/${file}`, mode, source: { kind: "material", name } };
-}
-
-function textFile(file: string, text: string): PlannedFile {
-  return { path: `${directory}/${file}`, mode: "0644", source: { kind: "text", text } };
 }
