@@ -184,3 +184,11 @@ test.each<[string, string, Partial<ClusterFacts>, Partial<ClusterCheckSpec>?]>([
   );
   expect(open.map(({ verdict, check }) => `${verdict} ${check}`).join(", ")).toBe(expected);
 });
+
+test("a cluster that rejects the stack's SELinux level names the setting that omits it", () => {
+  const reason = 'spec.securityContext.seLinuxOptions.level: Invalid value: "s0:c1,c600": must be s0:c26,c5';
+  const rows = evaluateCluster(spec, { ...healthyFacts, ...refused(reason) });
+  expect(rows.filter(({ verdict }) => verdict === "fail")).toMatchObject([
+    { check: "admission", remedy: "set cluster.seLinuxLevel: cluster" },
+  ]);
+});
