@@ -36,7 +36,7 @@ import { imagesChanged, kafkaInPods } from "./scenarios/kubernetes/changed.js";
 import { drainScenarios } from "./scenarios/kubernetes/drained.js";
 import { nodeLost } from "./scenarios/kubernetes/lost.js";
 import { podQuorumLost, podsProtected } from "./scenarios/kubernetes/protected.js";
-import { podsRehearsed } from "./scenarios/kubernetes/rehearsed.js";
+import { kafkaPodsRehearsed, podsRehearsed } from "./scenarios/kubernetes/rehearsed.js";
 import { longLedger } from "./scenarios/long-ledger.js";
 import { kafkaMigrated } from "./scenarios/migrated.js";
 import { monitoringScenarios } from "./scenarios/monitoring.js";
@@ -126,6 +126,7 @@ export const scenarios: readonly Scenario[] = [
   alarmsRaised,
   kafkaInPods,
   podsRehearsed,
+  kafkaPodsRehearsed,
   additionsReverted,
   chaincodeRedefined,
   sourceBroken,

@@ -47,6 +47,11 @@ async function expectIsolated({ findings }: ScenarioContext, name: string): Prom
   findings.expect(!(await inPod(name, lookup)).includes(address), "the copy resolves an orderer's name");
 }
 
+async function expectPassed({ testEnv: { stack }, findings }: ScenarioContext): Promise<void> {
+  const latest = (await stack.consortium<RehearsedBackup[]>("backup", "list")).at(-1);
+  findings.expect(latest?.rehearsal?.result === "passed", `backup list shows ${JSON.stringify(latest)}`);
+}
+
 export const podsRehearsed: Scenario = {
   name: "kubernetes-rehearsed",
   title: "a backup is rehearsed under load; a rehearsal is killed; a quota leaves no room for a copy",
@@ -87,7 +92,23 @@ export const podsRehearsed: Scenario = {
         findings.expectOutput(stdout + stderr, "exceeded quota");
         await expectNothingLeft(60);
       });
-      const latest = (await stack.consortium<RehearsedBackup[]>("backup", "list")).at(-1);
-      findings.expect(latest?.rehearsal?.result === "passed", `backup list shows ${JSON.stringify(latest)}`);
+      await expectPassed(stage);
+    }),
+};
+
+export const kafkaPodsRehearsed: Scenario = {
+  name: "kubernetes-kafka-rehearsed",
+  title: "a backup of a network on Kafka is rehearsed",
+  holds: "every saved broker, ZooKeeper server, orderer and peer is checked, and the backup passes",
+  starts: "network",
+  testEnv: "kubernetesKafka",
+  run: (stage) =>
+    withBackups(stage, async () => {
+      const { stack } = stage.testEnv;
+      await stack.consortium("backup", "create", "--yes");
+      const begun = Date.now();
+      await stack.consortium("backup", "rehearse", "--yes");
+      stage.findings.note(`the rehearsal took ${Math.round((Date.now() - begun) / 1000)} s`);
+      await expectPassed(stage);
     }),
 };
