@@ -4,6 +4,7 @@ import { parse, stringify } from "yaml";
 import { currentMode } from "../../components/journal.js";
 import * as networks from "../../src/actions/networks.js";
 import { fabricCommandHooks } from "../../src/operations/fabric/command-hooks.js";
+import { collectStatus } from "../../src/operations/inspect/collect-status.js";
 import * as machines from "../../src/operations/recovery/new-machines.js";
 import { withForgotten } from "../../src/state/forgotten.js";
 import { resourcesOf } from "../../src/state/resources.js";
@@ -174,6 +175,18 @@ describe("a server that had an orderer and the only peer of an organisation", ()
       await stack.expectSuccess(command);
     }
     expect(stack.journal).toEqual([]);
+  });
+
+  test("gets a restore that succeeds although the rebuild still waits, and that names its command", async () => {
+    const stack = await withOnlyPeerLost();
+    await stack.expectSuccess(rebuild);
+    const { findings, unfinished } = await realStatus(stack);
+    const ofRebuild = findings.filter(({ subject }) => subject === "recover node");
+    expect(ofRebuild).toMatchObject([{ level: "bad" }]);
+    vi.mocked(collectStatus).mockResolvedValue({ findings: ofRebuild, unfinished } as never);
+    const { status, report } = await stack.run(`backup restore latest ${peer} --json`);
+    expect(status).toBe(0);
+    expect(report.next).toEqual([`npx consortium recover node ${orderer} --stack dev`]);
   });
 
   test("is not updated before that restore, unless the peer may start empty", async () => {

@@ -261,8 +261,11 @@ export function restoreResult({ stackRef, manifest: { id, blocks } }: Restore) {
   };
   const finish = async () => {
     const plan = await loadPlan(stackRef);
-    const { findings } = await collectStatus(stackRef, plan, plan.services);
+    const { findings, unfinished } = await collectStatus(stackRef, plan, plan.services);
+    // A rebuild that has waited for this restore is the next step, and no fault.
+    const waiting = unfinished?.find(({ phase }) => phase === "waiting");
     report.problems = findings
+      .filter(({ message }) => message !== waiting?.message)
       .filter(({ level, alarm }) => level !== "warn" && alarm !== "notification-failed")
       .map(({ subject, message }) => `${subject}: ${message}`);
     const lost = report.lostWrites?.length ? "; the private data listed above is lost" : "";
@@ -273,7 +276,10 @@ export function restoreResult({ stackRef, manifest: { id, blocks } }: Restore) {
           ),
           status: 1,
         }
-      : { text: `backup ${id} is restored; compared block hashes: ${blocks.length}, all equal${lost}\n` };
+      : {
+          text: `backup ${id} is restored; compared block hashes: ${blocks.length}, all equal${lost}\n`,
+          ...(waiting && { first: waiting.next, notice: `Next: ${waiting.next}\n` }),
+        };
   };
   return {
     report,
