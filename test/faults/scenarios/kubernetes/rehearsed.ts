@@ -7,7 +7,6 @@ import { poll } from "../../../../src/runtime/poll.js";
 import { reachablePodPorts } from "../../../e2e/support/cluster-exposure.js";
 import { documented } from "../../../support/guides.js";
 import { kubectlInNamespace } from "../../cluster.js";
-import { interruptCommand } from "../../interrupt.js";
 import { addNotes, writeNote } from "../../private-notes.js";
 import type { Scenario, ScenarioContext } from "../../scenario.js";
 import { underLoad } from "../../under-load.js";
@@ -47,6 +46,20 @@ async function expectIsolated({ findings }: ScenarioContext, name: string): Prom
   findings.expect(!(await inPod(name, lookup)).includes(address), "the copy resolves an orderer's name");
 }
 
+/** Kills a rehearsal as soon as it has created the pod that runs a node, instead of `sleep`. */
+async function killDuringCopy({ testEnv }: ScenarioContext, name: string): Promise<void> {
+  const child = testEnv.stack.spawnConsortium("backup", "rehearse", "--yes");
+  for (const stream of [child.stdout, child.stderr]) stream?.resume();
+  await poll(
+    { pauseMs: 200 },
+    () =>
+      kubectlInNamespace(`get pod/${name} --ignore-not-found --output=jsonpath={.spec.containers[0].args}`),
+    (args) => args !== "" || child.exitCode !== null,
+  );
+  child.kill("SIGKILL");
+  await kubectlInNamespace(`wait --for=condition=Ready pod/${name} --timeout=60s`);
+}
+
 async function expectPassed({ testEnv: { stack }, findings }: ScenarioContext): Promise<void> {
   const latest = (await stack.consortium<RehearsedBackup[]>("backup", "list")).at(-1);
   findings.expect(latest?.rehearsal?.result === "passed", `backup list shows ${JSON.stringify(latest)}`);
@@ -78,10 +91,7 @@ export const podsRehearsed: Scenario = {
         findings.note(`the rehearsal took ${Math.round((Date.now() - begun) / 1000)} s`);
         await expectNothingLeft(0);
 
-        const when = (line: string) => line.startsWith("waiting") && line.includes("bar.org5.example.com");
-        const options = { when, delayMs: 0, how: "kill" } as const;
-        const { at } = await interruptCommand(stack, options, "backup", "rehearse", "--yes");
-        findings.expect(at !== undefined, "the rehearsal was not killed");
+        await killDuringCopy(stage, "bar-org5-example-com-rehearsal");
         await expectIsolated(stage, "bar-org5-example-com-rehearsal");
         await expectNothingLeft(180);
 
