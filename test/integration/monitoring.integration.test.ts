@@ -117,6 +117,7 @@ describe("the alerting rules", { timeout: 300_000 }, () => {
       series: { 'consortium_service_cut_off{service="b"}': "1x130" },
       fires: ["orderer-unreachable warning"],
     },
+    { series: { 'consortium_service_unreached{service="b"}': "1x130" }, fires: ["peer-unreachable warning"] },
     { series: disk("4x130"), fires: ["disk-full critical"] },
     { series: disk("10x130"), fires: ["disk-full warning"] },
     { series: disk("49-0.1x130"), minute: 70, fires: ["disk-full warning"] },

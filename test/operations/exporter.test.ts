@@ -181,6 +181,15 @@ async function evaluatePeers(
   });
 }
 
+test("a peer that does not reach another is reported, and an unknown name in its report is not", async () => {
+  const evaluator = await evaluatePeers((peer) => ({ unreached: peer === "a" ? ["b", "x"] : 7 }));
+  await expect
+    .poll(async () => (await scrape(evaluator)).match(/^consortium_service_unreached.*/gm), {
+      timeout: 15_000,
+    })
+    .toEqual(['consortium_service_unreached{service="a",other="b"} 1']);
+});
+
 test("peers that count another validation code for a block are reported", async () => {
   const evaluator = await evaluatePeers((peer) => {
     const one = {

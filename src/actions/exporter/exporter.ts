@@ -25,7 +25,7 @@ import type {
 } from "../../topology/plan/monitoring/types.js";
 import { ValidationComparison } from "../../topology/plan/monitoring/validations.js";
 import type { MemberResponse } from "../gates/observe-members.js";
-import { carriesLargePackets, channelsCutOff } from "../gates/path-probe.js";
+import { carriesLargePackets, channelsCutOff, neighboursUnreached } from "../gates/path-probe.js";
 import { runReadyCheck } from "../gates/ready-check.js";
 import { loadQuorumProbe } from "../probes.js";
 import type { GateMember } from "../specs.js";
@@ -67,9 +67,13 @@ export async function startExporter(config: ExporterConfig): Promise<Server> {
     }),
   );
   const cutOff = new Map<string, readonly string[]>();
+  const unreached = new Map<string, readonly string[]>();
   // A blocked path takes its whole timeout, which must not delay the other probes.
-  for (const { name, upstream } of config.services)
+  for (const { name, upstream, neighbours } of config.services) {
     if (upstream) void repeat(async () => void cutOff.set(name, await channelsCutOff(upstream, reaches)));
+    if (neighbours)
+      void repeat(async () => void unreached.set(name, await neighboursUnreached(neighbours, reaches)));
+  }
   const writeFailures = new Map<string, string | undefined>();
   for (const [disk, path] of Object.entries(config.disks ?? {}))
     void repeat(() => probeDisk(path, (failure) => writeFailures.set(disk, failure)));
@@ -80,6 +84,7 @@ export async function startExporter(config: ExporterConfig): Promise<Server> {
       ...result,
       ...(member && { member: { ...member, ...(writeFailure && { writeFailure }) } }),
       cutOff: cutOff.get(name) ?? [],
+      unreached: unreached.get(name) ?? [],
     };
   };
   const report = async (): Promise<ExporterReport> => ({

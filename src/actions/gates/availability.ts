@@ -2,10 +2,8 @@ import { withRuntime } from "../../runtime/create-runtime.js";
 import { poll } from "../../runtime/poll.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { logWarning } from "../../runtime/scope.js";
-import { upstreamOf } from "../../topology/health/availability/channels.js";
 import {
   type ChannelObservation,
-  type CutOff,
   faultyServices,
   type Outage,
   outagesOfStopping,
@@ -19,7 +17,7 @@ import { createUpLease, withLease } from "../records/lease.js";
 import type { GateQuorum, WatchedQuorum } from "../specs.js";
 import { observe, observeWithDisks } from "./observe.js";
 import { confirmationMs } from "./observe-members.js";
-import { channelsCutOff, reachesFromInside } from "./path-probe.js";
+import { observePaths } from "./observe-paths.js";
 import { waitOrExplain } from "./wait-or-explain.js";
 
 /** Channels with the quorums of their nodes. */
@@ -40,23 +38,6 @@ export async function observeChannels(
     health: await probe(quorum, runtime),
   }));
   return { quorums: await Promise.all(probes) };
-}
-
-/** Tests the path from each node to its ordering services. A node that cannot run the probe is omitted. */
-export async function observePaths(
-  { channels, quorums }: WatchedChannels,
-  runtime: Runtime,
-): Promise<CutOff> {
-  const probes = quorums
-    .flatMap(({ members }) => members)
-    .map(async (member) => {
-      const cutOff = await channelsCutOff(upstreamOf(channels, member.name), async (endpoint) =>
-        reachesFromInside(await runtime.to(member), endpoint),
-      );
-      return [member.name, cutOff] as const;
-    });
-  const results = await Promise.allSettled(probes);
-  return new Map(results.flatMap((one) => (one.status === "fulfilled" ? [one.value] : [])));
 }
 
 const isAvoidable = ({ repairFirst }: Outage) => repairFirst.length > 0;
@@ -82,15 +63,19 @@ export async function observeOutages(
       outagesOfStopping(watched.channels, stopping, { ...observed, repaired }).some(isAvoidable)
     );
   };
-  const [observed, cutOff] = await Promise.all([
+  const [observed, paths] = await Promise.all([
     poll(
       { pauseMs: 1000 },
       () => observeChannels(watched, runtime, observeWithDisks),
       (found, elapsedMs) => elapsedMs > confirmationMs || !isUnconfirmed(found),
     ),
-    observePaths(watched, runtime),
+    observePaths(
+      watched.channels,
+      watched.quorums.flatMap(({ members }) => members),
+      runtime,
+    ),
   ]);
-  return outagesOfStopping(watched.channels, stopping, { ...observed, cutOff });
+  return outagesOfStopping(watched.channels, stopping, { ...observed, ...paths });
 }
 
 /** Long enough for a container that the same update creates, and for gossip to reconnect, which it tries every 25 s. */

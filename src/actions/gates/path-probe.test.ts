@@ -4,9 +4,11 @@ import { createSecureServer } from "node:http2";
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
 import type { Readable } from "node:stream";
 import { expect, onTestFinished, test } from "vitest";
-import type { ServiceHandle } from "../../runtime/runtime.js";
+import type { Runtime, ServiceHandle } from "../../runtime/runtime.js";
 import type { ExecOptions } from "../../runtime/ssh/index.js";
 import { useLimits } from "../../runtime/testing.js";
+import type { GateMember } from "../specs.js";
+import { observePaths } from "./observe-paths.js";
 import { channelsCutOff, reachesFromInside } from "./path-probe.js";
 
 useLimits({ pathSeconds: 3 });
@@ -83,6 +85,39 @@ test("a container without a shell's tools is not reported as cut off", async () 
     "neither bash nor nc",
   );
 });
+
+test.each([
+  { own: "reaches", expected: ["b"] },
+  { own: "does not reach", expected: [] },
+])(
+  "if a peer $own its own endpoint, another that does not is apart from $expected",
+  async ({ own, expected }) => {
+    const open = await orderer();
+    const closed = await listen(createServer((one) => one.destroy()));
+    const ports: Record<string, Record<string, number>> = {
+      a: { b: closed, c: open },
+      b: { b: own === "reaches" ? open : closed, c: open },
+      c: { a: open },
+    };
+    const nodes = Object.keys(ports).map((name) => {
+      const endpoints = { internal: "unused:1", external: `${name}:1` };
+      return { name, principals: [name], sidecars: [], endpoints };
+    });
+    const channel = { name: "ch", title: "", nodes, external: [], quorums: [], requirements: [] };
+    const runtime = {
+      to: async ({ name }: GateMember) => ({
+        exec: (command: string[], options: ExecOptions) =>
+          container().exec(
+            [...command.slice(0, 4), "127.0.0.1", `${ports[name]?.[command[4] ?? ""]}`],
+            options,
+          ),
+      }),
+    } as unknown as Runtime;
+    const members = nodes as unknown as GateMember[];
+    const { unreached } = await observePaths([{ ...channel, usesDiscovery: true }], members, runtime);
+    expect(Object.fromEntries(unreached ?? [])).toEqual({ a: expected, b: [], c: [] });
+  },
+);
 
 test("a channel is cut off only if none of its orderers is reached, and equal lists share their probes", async () => {
   const probed: string[] = [];

@@ -6,6 +6,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { connect as connectTls } from "node:tls";
 import { limits } from "../../runtime/limits.js";
 import type { ServiceHandle } from "../../runtime/runtime.js";
+import type { Neighbour } from "../../topology/health/availability/paths.js";
 
 /** gRPC's error repeats the name of an unknown service, so several full packets travel each way, without any identity. */
 const unknownMethod = `/${"X".repeat(6000)}/Probe`;
@@ -95,6 +96,18 @@ export async function reachesAny(
     ...probes.map(async (probe) => (await probe.catch(() => false)) || never),
     Promise.allSettled(probes).then(async () => (await Promise.all(probes)).includes(true)),
   ]);
+}
+
+/** Returns the names of the neighbours that a node does not reach. It tests the others only if the first fails or is slow. */
+export async function neighboursUnreached(
+  [first, ...others]: readonly Neighbour[],
+  reaches: (endpoint: string) => Promise<boolean>,
+): Promise<string[]> {
+  if (first === undefined) return [];
+  const begun = reaches(first.endpoint);
+  if (await Promise.race([begun, sleep(headStartMs, false, { ref: false })])) return [];
+  const results = await Promise.all([begun, ...others.map(({ endpoint }) => reaches(endpoint))]);
+  return [first, ...others].flatMap(({ name }, index) => (results[index] ? [] : name));
 }
 
 /**

@@ -1,10 +1,11 @@
-import { observePaths, type WatchedChannels } from "../../actions/gates/availability.js";
 import { serverOf, watchedQuorum } from "../../actions/gates/member.js";
 import { observeProgress, observeWithDisks } from "../../actions/gates/observe.js";
+import { observePaths } from "../../actions/gates/observe-paths.js";
 import { probeService } from "../../actions/gates/probe-service.js";
 import { explainLastExit } from "../../actions/gates/wait-or-explain.js";
 import { readyChecksOf } from "../../actions/networks.js";
 import { readJournal } from "../../actions/records/journal.js";
+import type { GateMember } from "../../actions/specs.js";
 import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
 import { createRuntime } from "../../runtime/create-runtime.js";
 import { sleep } from "../../runtime/poll.js";
@@ -69,7 +70,7 @@ export function collectStatus(
     const state = exportState(stackRef, outputSeconds).catch(() => undefined);
     const status = state.then((known) => (known ? statusIn(known) : emptyStatus));
     const published = state.then(publicOutputs);
-    const [journal, servers, exitReasons, quorums, cutOff, standalone, outputs, called, examined] =
+    const [journal, servers, exitReasons, quorums, paths, standalone, outputs, called, examined] =
       await Promise.all([
         state.then((known) => readJournal(plan, known, connections)),
         inspected,
@@ -78,7 +79,7 @@ export function collectStatus(
         readQuorumClients(plan, stackRef)
           .catch(() => ({}))
           .then((clients) => observeQuorums(runtime, plan, services, clients)),
-        running.then((known) => observePaths(channelsWith(plan, known), runtime)),
+        running.then((known) => observePaths(channelsOf(plan), membersAmong(plan, known), runtime)),
         probeStandaloneServices(runtime, plan, services),
         published,
         Promise.all(commandHooks.flatMap((hooks) => hooks.inspection.call?.(plan, stackRef, running) ?? [])),
@@ -95,7 +96,7 @@ export function collectStatus(
     const observation: Observation = {
       ...servers,
       ...quorums,
-      cutOff,
+      ...paths,
       exitReasons,
       waiting: standalone.waiting,
       unanswered: Object.assign({}, standalone.unanswered, ...called.map((one) => one.unanswered)),
@@ -159,13 +160,12 @@ function runs({ server, container }: PlannedService, { servers }: Pick<Observati
   );
 }
 
-/** Returns all channels, and the quorums with only these members. */
-function channelsWith(plan: Plan, services: readonly PlannedService[]): WatchedChannels {
-  const quorums = plan.quorums.map((quorum) => {
+/** Returns those of these services that are members of a quorum. */
+function membersAmong(plan: Plan, services: readonly PlannedService[]): GateMember[] {
+  return plan.quorums.flatMap((quorum) => {
     const members = quorum.members.filter(({ name }) => services.some((one) => one.name === name));
-    return watchedQuorum(plan, { ...quorum, members });
+    return watchedQuorum(plan, { ...quorum, members }).members;
   });
-  return { channels: channelsOf(plan), quorums };
 }
 
 /** Returns the known exit reasons of the services that may be in a crash loop. */

@@ -4,7 +4,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import { volumeDirectory } from "../../../src/runtime/volume-directory.js";
 import type { StatusReport } from "../../../src/topology/health/status/report.js";
 import { onHost } from "../../e2e/support/hosts.js";
-import { organizationOf } from "../edits.js";
+import { organizationOf, redefineChaincode } from "../edits.js";
 import { findOrdererLeader } from "../orderers.js";
 import { heal } from "../random/overlap.js";
 import { commandsOf } from "../random/overlap-scenarios.js";
@@ -64,10 +64,13 @@ async function freezeLeader(stage: ScenarioContext, when: string): Promise<void>
   }
 }
 
+async function addressOf({ testEnv }: ScenarioContext, server: string): Promise<string | undefined> {
+  return (await testEnv.plan()).servers.find(({ name }) => name === server)?.address;
+}
+
 /** The orderers' packets still arrive. */
 async function blockOrderers(stage: ScenarioContext, when: string): Promise<void> {
-  const { address } = (await stage.testEnv.plan()).servers.find(({ name }) => name === "s1") ?? {};
-  const rule = `OUTPUT --destination ${address} --jump DROP`;
+  const rule = `OUTPUT --destination ${await addressOf(stage, "s1")} --jump DROP`;
   await onHost("s2", `iptables --insert ${rule}`);
   try {
     await expectTruth(stage, `no peer reaches an orderer, ${when}`, "orderer-unreachable");
@@ -76,10 +79,65 @@ async function blockOrderers(stage: ScenarioContext, when: string): Promise<void
   }
 }
 
+/** As on a link with a wrong MTU. */
+async function dropLargePackets(stage: ScenarioContext, when: string): Promise<void> {
+  const { testEnv, findings } = stage;
+  const rule = `INPUT --source ${await addressOf(stage, "s1")} --match length --length 1451:65535 --jump DROP`;
+  await onHost("s2", `iptables --insert ${rule}`);
+  try {
+    await expectTruth(stage, `the peers get no large packets, ${when}`, "orderer-unreachable");
+    findings.expectOutput((await testEnv.stack.tryConsortium("check")).stdout, "loses large packets");
+  } finally {
+    await onHost("s2", `iptables --delete ${rule}`);
+  }
+}
+
+export const peersApart: Scenario = {
+  name: "peers-apart",
+  title:
+    "two peers that must both endorse cannot open connections to each other, first one way and then both ways",
+  holds: "status names each broken path, and calls the channel available exactly while one gateway commits",
+  starts: "nothing",
+  testEnv: "small",
+  async run(stage) {
+    const { testEnv, findings } = stage;
+    await testEnv.configurePermanently((config) =>
+      redefineChaincode(config, { sequence: 1, policy: "AND('Org1MSP.peer','Org5MSP.peer')" }),
+    );
+    await testEnv.up();
+    const sides = [
+      { from: "s1", to: "bar.org5.example.com", state: "available", committed: "Org5" },
+      { from: "s2", to: "peer0.org1.example.com", state: "unavailable", committed: "" },
+    ];
+    const repairs: (() => Promise<unknown>)[] = [];
+    for (const { from, to, state, committed } of sides) {
+      const { server, ports } = await testEnv.service(to);
+      const { port } = ports.find(({ name }) => name === "grpc") ?? {};
+      const rule = `OUTPUT --destination ${await addressOf(stage, server)} --protocol tcp --dport ${port} --jump DROP`;
+      await onHost(from, `iptables --insert ${rule}`);
+      repairs.push(() => onHost(from, `iptables --delete ${rule}`));
+      await pause(30_000);
+      const { stdout } = await testEnv.stack.tryConsortium("status");
+      const { channels } = JSON.parse(stdout) as StatusReport;
+      findings.expectOutput(stdout, `a new connection to ${to} fails`);
+      findings.expect(channels[0]?.state === state, `${from} does not reach ${to}: ${channels[0]?.state}`);
+      const invoked = ["Org1", "Org5"].map(async (org) => {
+        const call = ["mycc", "init", org, "1", `--org=${org}`];
+        return (await testEnv.stack.tryConsortium("chaincode", "invoke", ...call)).code === 0 ? org : "";
+      });
+      const through = (await Promise.all(invoked)).join("");
+      findings.expect(through === committed, `${from} does not reach ${to}: commits through "${through}"`);
+    }
+    for (const repair of repairs) await repair();
+    findings.note(`to health: ${(await heal(commandsOf(testEnv))).join("; ")}`);
+    findings.rerun(summaryText((await testEnv.up("--expect-no-changes")).text));
+  },
+};
+
 export const silentFaults: Scenario = {
   name: "silent-faults",
   title:
-    "the leader's disk is frozen, and the peers' packets to the orderers are dropped, while idle and under load",
+    "the leader's disk is frozen, and all or only the large packets between peers and orderers are dropped, while idle and under load",
   holds:
     "after 30 s, status calls the channel available only if a transaction commits; no other orderer may stop; no transaction is lost",
   starts: "nothing",
@@ -88,7 +146,7 @@ export const silentFaults: Scenario = {
     const { testEnv, findings } = stage;
     await deploy(stage);
     const injectAll = async (when: string) => {
-      for (const inject of [freezeLeader, blockOrderers]) {
+      for (const inject of [freezeLeader, blockOrderers, dropLargePackets]) {
         await inject(stage, when);
         findings.note(`to health: ${(await heal(commandsOf(testEnv))).join("; ")}`);
       }
@@ -156,8 +214,7 @@ export const silentMonitored: Scenario = {
       const freeze: [string, string] = [`fsfreeze --freeze ${disk}`, `fsfreeze --unfreeze ${disk}`];
       await provokeOn(webhook, "s1", freeze, `disk-failing ${leader}`, unavailable);
 
-      const { address } = (await testEnv.plan()).servers.find(({ name }) => name === "s1") ?? {};
-      const rule = `OUTPUT --destination ${address} --match conntrack --ctdir ORIGINAL --jump DROP`;
+      const rule = `OUTPUT --destination ${await addressOf(stage, "s1")} --match conntrack --ctdir ORIGINAL --jump DROP`;
       const block: [string, string] = [`iptables --insert ${rule}`, `iptables --delete ${rule}`];
       await provokeOn(webhook, "s2", block, `orderer-unreachable ${bar}`, unavailable);
 

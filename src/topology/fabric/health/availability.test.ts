@@ -9,6 +9,7 @@ import {
   outageText,
   quorumBatches,
 } from "../../health/availability/evaluate.js";
+import { neighboursOf } from "../../health/availability/paths.js";
 import type { Channel } from "../../plan/model/channel.js";
 import { runRules } from "../../rules/rule.js";
 import { fabricPlanOf, referenceStack } from "../../testing/stack.js";
@@ -176,6 +177,44 @@ test.each([
   ["partner", "up up up", "warning"],
 ] as const)("%s, peers %s, stopping the first: %s", (plan, peers, expected) => {
   expect(verdict(channelOf(plan), peers)).toBe(expected);
+});
+
+/** @param broken e.g. `a>bc` if the first peer reaches neither of the others */
+const apart = (peers: string, broken: string) => ({
+  ...observe(peers),
+  unreached: new Map(broken.split(" ").map(([from = "", , ...to]) => [peer(from), to.map(peer)])),
+});
+
+test.each([
+  ["majority", "up up up", "a>bc b>ac c>ab", "unavailable", "allowed"],
+  ["majority", "up up up", "a>bc", "available", "allowed"],
+  ["majority", "up up up", "b>c c>ab", "available", "repair p.b.io p.c.io"],
+  ["majority", "up up down", "a>b b>a", "unavailable", "allowed"],
+  ["a and b", "up up up", "a>b", "available", "warning"],
+  ["a and b", "up up up", "a>bc c>a", "unavailable", "allowed"],
+  ["channel's ANY", "up up up", "a>bc b>ac c>ab", "available", "allowed"],
+  ["two copies", "up up up", "a>bc b>ac c>ab", "unavailable", "allowed"],
+] as const)(
+  "%s, peers %s, broken paths %s: %s; stopping the first: %s",
+  (plan, peers, broken, state, stop) => {
+    const observed = apart(peers, broken);
+    expect(availabilityOf(channelOf(plan), observed).state).toBe(state);
+    const [outage] = outagesOfStopping([channelOf(plan)], [peer("a")], observed);
+    const repairs = outage?.repairFirst.map(({ service }) => service).join(" ");
+    expect(outage ? (repairs && `repair ${repairs}`) || "warning" : "allowed").toBe(stop);
+  },
+);
+
+test("each peer tests its successor first, so that the ring covers every peer in both directions", () => {
+  const rings = letters.map((one) =>
+    neighboursOf([channelOf("majority")], peer(one)).map(({ name }) => name),
+  );
+  expect(rings).toEqual([
+    ["p.b.io", "p.c.io"],
+    ["p.c.io", "p.a.io"],
+    ["p.a.io", "p.b.io"],
+  ]);
+  expect(neighboursOf([{ ...channelOf("majority"), usesDiscovery: false }], peer("a"))).toEqual([]);
 });
 
 test("a refusal names the policy, the repair and the override", () => {

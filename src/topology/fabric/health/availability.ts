@@ -126,7 +126,9 @@ function channelOf(
     if (!service) return [];
     const sidecars = sidecarsOf(service, services).map((one) => one.name);
     const upstream = upstreamOf(service, channel, endorsement, { fabric, orderers });
-    return { name: peer.name, ...signer(peer.mspId), sidecars, upstream };
+    const { CORE_PEER_GOSSIP_ENDPOINT: internal, CORE_PEER_GOSSIP_EXTERNALENDPOINT: external } = service.env;
+    const endpoints = internal && external ? { endpoints: { internal, external } } : {};
+    return { name: peer.name, ...signer(peer.mspId), sidecars, upstream, ...endpoints };
   });
   const all = fabric.channels.flatMap(({ chaincodes }) => chaincodes);
   const ofChaincodes = definitions.flatMap((definition) => {

@@ -12,23 +12,28 @@ import {
 } from "../quorum/health.js";
 import { heightsOf, toleratedLag } from "../quorum/heights.js";
 import type { Health, Heights, Quorum } from "../quorum/rules.js";
+import { isReached, type Unreached } from "./paths.js";
+
+/** The paths that a new connection with large packets has failed on. */
+export interface BrokenPaths {
+  /** The channels whose ordering service a node does not reach, by node. */
+  readonly cutOff?: ReadonlyMap<string, readonly string[]> | undefined;
+  readonly unreached?: Unreached | undefined;
+}
 
 /** What is known about a network. Whatever it omits is assumed to work. */
-export interface ChannelObservation {
+export interface ChannelObservation extends BrokenPaths {
   readonly quorums: readonly { readonly name: string; readonly quorum: Quorum; readonly health: Health }[];
   /** The faults that the probes of the quorums do not show, by service. */
   readonly faults?: ReadonlyMap<string, Fault>;
-  /** The channels whose ordering service a node does not reach, by node. */
-  readonly cutOff?: CutOff | undefined;
   /** The greatest height of each channel some time ago, which every node has had time to reach. */
   readonly heights?: Heights | undefined;
   /** Services that count as repaired, because they are restarted first. */
   readonly repaired?: readonly string[];
 }
 
-export type CutOff = ReadonlyMap<string, readonly string[]>;
-
 const cutOffReason = "cannot reach the ordering service";
+const unreachedReason = "the nodes do not reach each other";
 
 const isCutOff = (channel: Channel, node: string, { cutOff }: ChannelObservation) =>
   cutOff?.get(node)?.includes(channel.name) === true;
@@ -118,6 +123,12 @@ const serving = (nodes: readonly NodeState[]) => nodes.filter(({ fault }) => !fa
 const possiblyServing = (nodes: readonly NodeState[]) =>
   nodes.filter(({ fault }) => !fault || fault.state === "unknown");
 
+/** Returns the nodes from which each node can collect endorsements. A transaction needs one such group. */
+const groupsOf = (nodes: readonly NodeState[], { unreached }: BrokenPaths) =>
+  [...(unreached?.values() ?? [])].some((names) => names.length > 0)
+    ? nodes.map((gateway) => nodes.filter(({ name }) => isReached(gateway.name, name, unreached)))
+    : [nodes];
+
 /** Returns the reasons why a channel's ordering service does not work, or may not. */
 function orderingProblems(channel: Channel, observed: ChannelObservation) {
   return observed.quorums
@@ -163,6 +174,8 @@ export function availabilityOf(channel: Channel, observed: ChannelObservation): 
     const nodes = nodeStates(channel, requirement, { ...observed, faults });
     const isMetBy = satisfies(channel, requirement, observed);
     if (isMetBy(serving(nodes))) {
+      if (!isMetBy([]) && !groupsOf(possiblyServing(nodes), observed).some(isMetBy))
+        return { isKnown: true, reason: `${requirement.title} cannot be met, because ${unreachedReason}` };
       const hasGateway = possiblyServing(nodes).some(
         (one) => !isIsolated(channel, one, observed) || isMetBy([one]),
       );
@@ -211,12 +224,14 @@ export function outagesOfStopping(
       const nodes = nodeStates(channel, requirement, observed);
       if (!nodes.some(stops)) return [];
       const isMetBy = satisfies(channel, requirement, observed);
-      return { requirement, nodes, isMetBy, wasMet: isMetBy(possiblyServing(nodes)) };
+      const isConnected = (some: readonly NodeState[]) =>
+        isMetBy([]) || groupsOf(some, observed).some(isMetBy);
+      return { requirement, nodes, isMetBy, isConnected, wasMet: isConnected(possiblyServing(nodes)) };
     });
     const isRepair = evaluated.some(
       ({ nodes, wasMet }) => !wasMet && nodes.some((one) => stops(one) && one.fault?.state === "down"),
     );
-    const outages = evaluated.flatMap(({ requirement, nodes, isMetBy, wasMet }): Outage[] => {
+    const outages = evaluated.flatMap(({ requirement, nodes, isMetBy, isConnected, wasMet }): Outage[] => {
       const leaving = possiblyServing(nodes).filter(stops);
       if (!wasMet || leaving.length === 0) return [];
       const notInSync = syncFault(channel, leaving, observed);
@@ -225,16 +240,19 @@ export function outagesOfStopping(
         .map((one) => ({ ...one, fault: one.fault ?? notInSync(one) }));
       // With unobserved nodes, the stopping ones may be irrelevant to a requirement that cannot be confirmed.
       const matters = leaving.some((one) => isNamedIn(requirement.policy, one));
-      if (!matters || isMetBy(serving(others))) return [];
+      if (!matters || isConnected(serving(others))) return [];
       // A node that should see a serving one, and does not, may need a restart.
       const reconnects =
         serving(others).length > 0 && leaving.every((one) => isIsolated(channel, one, observed));
       const repairable = isRepair || reconnects || !isMetBy(others) ? [] : others;
-      const repairFirst = repairable.flatMap((one) =>
-        one.fault && isNamedIn(requirement.policy, one)
-          ? { service: one.fault.service, reason: one.fault.reason }
-          : [],
-      );
+      const repairFirst = repairable.flatMap((one) => {
+        const [apart] = serving(others).filter(({ name }) => !isReached(name, one.name, observed.unreached));
+        const fault =
+          one.fault ?? (apart && { service: one.name, reason: `${apart.name} does not reach it` });
+        return fault && isNamedIn(requirement.policy, one)
+          ? { service: fault.service, reason: fault.reason }
+          : [];
+      });
       return [{ channel: channel.title, requirement: requirement.title, repairFirst }];
     });
     return outages.find(({ repairFirst }) => repairFirst.length > 0) ?? outages.slice(0, 1);

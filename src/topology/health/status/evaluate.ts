@@ -115,7 +115,7 @@ function finding(
 
 function channelStatuses(
   plan: Plan,
-  { quorums, cutOff, heights }: Observation,
+  { quorums, cutOff, unreached, heights }: Observation,
   statuses: readonly ServiceStatus[],
 ): Availability[] {
   const selected = new Set([...statuses.map(({ service }) => service), ...quorums.map(({ name }) => name)]);
@@ -137,7 +137,9 @@ function channelStatuses(
       const needed = [...ordering, ...servicesOf(channel)];
       return needed.length > 0 && needed.every((name) => selected.has(name));
     })
-    .map((channel) => availabilityOf(channel, { quorums, cutOff, heights, faults: new Map(faults) }));
+    .map((channel) =>
+      availabilityOf(channel, { quorums, cutOff, unreached, heights, faults: new Map(faults) }),
+    );
 }
 
 function enginesDown({ servers }: Observation): StatusFinding[] {

@@ -3,7 +3,7 @@
 import type { ObservedContainer } from "../../../runtime/docker/container-state.js";
 import type { Journal } from "../../../state/journal.js";
 import { entryOf } from "../../../state/journal.js";
-import type { CutOff } from "../availability/evaluate.js";
+import type { BrokenPaths } from "../availability/evaluate.js";
 import type { Health, Quorum } from "../quorum/rules.js";
 
 /** Usage of a file system that holds data. */
@@ -71,7 +71,7 @@ export interface PublicOutputs extends Readonly<Record<string, unknown>> {
 }
 
 /** One complete observation of a network. */
-export interface Observation {
+export interface Observation extends BrokenPaths {
   /** The state of each reachable server. Unreachable servers are listed in `away`. */
   readonly servers: Readonly<Record<string, ObservedServer>>;
   /** Unreachable servers, with the reason. */
@@ -81,8 +81,6 @@ export interface Observation {
   readonly quorums: readonly ObservedQuorum[];
   /** The greatest height of each channel at the start of the observation. Every member must reach it by the end. */
   readonly heights: Readonly<Record<string, number>>;
-  /** The channels whose ordering service a node does not reach, by node. */
-  readonly cutOff?: CutOff;
   /** Probe errors by service, for services outside any quorum. */
   readonly unanswered: Readonly<Record<string, string>>;
   /** The manual steps that services wait for, by service. */

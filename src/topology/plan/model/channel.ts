@@ -23,6 +23,8 @@ export interface ChannelNode extends Signer {
   readonly sidecars: readonly string[];
   /** `host:port` of the ordering service's gRPC servers, of which it must reach one. Absent if it needs none. */
   readonly upstream?: readonly string[];
+  /** `host:port` of its gRPC server for the nodes of its own organisation, and for the others. */
+  readonly endpoints?: Readonly<Record<"internal" | "external", string>>;
 }
 
 /** A policy that the serving nodes must satisfy. */

@@ -18,6 +18,7 @@ const help = {
   service_up: "Whether the service responds, and takes part in its quorum",
   service_disk_failing: "Whether a write to the disk of the quorum member fails or hangs",
   service_cut_off: "Set if the node does not reach the ordering service of the channel, although that works",
+  service_unreached: "Set if the node does not reach the other node, although that runs",
   service_maintenance: "Whether a command has announced that it stops the service",
   ledger_height: "Block height",
   channel_unavailable: "Whether applications cannot commit in the channel or chain",
@@ -174,11 +175,21 @@ function channelSamples(
   const cutOff = new Map(
     [...services].map(([name, { report }]) => [name, [report?.services[name]?.cutOff ?? []].flat()]),
   );
-  return channels.flatMap((channel): Sample[] => {
+  const running = [...services.keys()].filter((name) => !faults.has(name));
+  const unreached = new Map(
+    running.map((name) => {
+      const reported = [services.get(name)?.report?.services[name]?.unreached].flat();
+      return [name, running.filter((other) => reported.includes(other))];
+    }),
+  );
+  const apart = [...unreached].flatMap(([service, others]) =>
+    others.map((other): Sample => ["service_unreached", { service, other }, true]),
+  );
+  const ofChannels = channels.flatMap((channel): Sample[] => {
     let state = "unknown";
     let isolated: readonly string[] = [];
     try {
-      state = availabilityOf(channel, { quorums, faults, cutOff, heights }).state;
+      state = availabilityOf(channel, { quorums, faults, cutOff, unreached, heights }).state;
       isolated = nodesCutOff(channel, { quorums, cutOff }).filter((name) => !faults.has(name));
     } catch {
       // A malformed report leaves the state unknown.
@@ -190,6 +201,7 @@ function channelSamples(
       ...isolated.map((service): Sample => ["service_cut_off", { service, channel: channel.name }, true]),
     ];
   });
+  return [...ofChannels, ...apart];
 }
 
 function certificateSamples({ name: certificate, expiresMs, warnsMs }: MonitoredCertificate): Sample[] {

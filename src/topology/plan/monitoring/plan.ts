@@ -10,9 +10,11 @@ import { operationsClient } from "../../../runtime/kubernetes/operations-port.js
 import { storedPaths } from "../../../runtime/stored-names.js";
 import { diskProbeDirectory } from "../../../runtime/volume-directory.js";
 import { channelsOf, upstreamOf } from "../../health/availability/channels.js";
+import { neighboursOf } from "../../health/availability/paths.js";
 import { networkTypes, traitsOf } from "../../networks.js";
 import type { StackBase } from "../context.js";
 import { registryRole } from "../images/registry-role.js";
+import type { Channel } from "../model/channel.js";
 import type { Networks } from "../model/plan.js";
 import { memberPortsOf, type PlannedQuorum } from "../model/quorum.js";
 import type { PlannedPort, PlannedService, ReadyCheck } from "../model/service.js";
@@ -88,8 +90,8 @@ export function planMonitoring(
     const probed = own.flatMap((service) => {
       const found = probeOf(context, networks, service);
       if (!found) return [];
-      const upstream = resolved(context, networks, upstreamOf(channels, service.name));
-      return { ...found, service: { ...found.service, ...upstream }, labels: labelsOf(service) };
+      const paths = pathsOf(context, networks, channels, service.name);
+      return { ...found, service: { ...found.service, ...paths }, labels: labelsOf(service) };
     });
     const host = server === central ? addressWithin(context, server) : placement.addressOf(server);
     return { server, host, port, probed };
@@ -123,21 +125,29 @@ export function planMonitoring(
   };
 }
 
-/** Replaces the names of the stack's nodes by addresses. An exporter lacks their hosts file, so it omits a channel with any other name. */
-function resolved(
+/** Returns a node's paths with addresses for the stack's names. An exporter lacks the hosts file, so it omits other names. */
+function pathsOf(
   { placement }: StackBase,
   { services }: Monitored,
-  upstream: Readonly<Record<string, readonly string[]>>,
-): Pick<ProbedService, "upstream"> {
+  channels: readonly Channel[],
+  node: string,
+): Pick<ProbedService, "upstream" | "neighbours"> {
+  const isResolved = (endpoint: string) => /^[\d.]+:/.test(endpoint);
   const withAddress = (endpoint: string) =>
     endpoint.replace(/^[^:]+/, (host) => {
       const server = services.find(({ name }) => name === host)?.server;
       return server === undefined ? host : placement.addressOf(server);
     });
-  const known = Object.entries(upstream)
+  const upstream = Object.entries(upstreamOf(channels, node))
     .map(([channel, endpoints]) => [channel, endpoints.map(withAddress)] as const)
-    .filter(([, endpoints]) => endpoints.every((one) => /^[\d.]+:/.test(one)));
-  return known.length > 0 ? { upstream: Object.fromEntries(known) } : {};
+    .filter(([, endpoints]) => endpoints.every(isResolved));
+  const neighbours = neighboursOf(channels, node)
+    .map(({ name, endpoint }) => ({ name, endpoint: withAddress(endpoint) }))
+    .filter(({ endpoint }) => isResolved(endpoint));
+  return {
+    ...(upstream.length > 0 && { upstream: Object.fromEntries(upstream) }),
+    ...(neighbours.length > 0 && { neighbours }),
+  };
 }
 
 /** Returns what the central exporter evaluates. */

@@ -1,3 +1,4 @@
+import type { Neighbour } from "../../health/availability/paths.js";
 import type { MemberProbeResult, Quorum } from "../../health/quorum/rules.js";
 import type { Channel } from "../model/channel.js";
 import type { ReadyCheck } from "../model/service.js";
@@ -65,6 +66,8 @@ export interface ProbedService {
   };
   /** The `address:port` of which the service must reach one, by channel. On a cluster, the exporter's paths are not its own. */
   readonly upstream?: Readonly<Record<string, readonly string[]>>;
+  /** The nodes that the service forwards proposals to, with their addresses. Absent on a cluster too. */
+  readonly neighbours?: readonly Neighbour[];
   /** Set if the service's operations port requires a client certificate. The files are paths. */
   readonly operationsTls?: Omit<TlsFiles, "ca"> & { readonly port: number };
   /** The endpoint that the exporter serves as `/metrics/NAME`. */
@@ -112,6 +115,8 @@ export interface ExporterReport {
         readonly trust?: TrustByLedger<ObservedTrust>;
         /** The channels whose ordering service its server does not reach. */
         readonly cutOff?: readonly string[];
+        /** The neighbours that its server does not reach. */
+        readonly unreached?: readonly string[];
       }
     >
   >;

@@ -90,6 +90,17 @@ function peersCutOff(plan: Plan, observed: Observation, reported: ReadonlySet<st
   );
 }
 
+/** Reports the paths between running peers that do not work. A peer that is down has its own finding. */
+function peersApart({ unreached = new Map() }: Observation, reported: ReadonlySet<string>): StatusFinding[] {
+  return [...unreached].flatMap(([subject, names]: [string, readonly string[]]) => {
+    const running = names.filter((name) => !reported.has(name));
+    const message = `a new connection to ${running.join(", ")} fails, or drops large packets`;
+    return running.length === 0 || reported.has(subject)
+      ? []
+      : { level: "bad", subject, message, alarm: "peer-unreachable" };
+  });
+}
+
 /** Fabric alarms. Source: Huawei BCS guide, table 2-9 and chapters 3.1.1.2.5 and 3.1.1.4.2. */
 const fabricAlarms = {
   "orderer-unreachable": {
@@ -97,6 +108,11 @@ const fabricAlarms = {
       "the orderers are down, a firewall or policy blocks them, or the path has a wrong MTU; the peer receives no new blocks",
     action:
       "start the orderers, or run npx consortium check and restore connectivity. Do not restore a backup, because that can fork the chain. After a long outage, run npx consortium service restart SERVICE to reconnect immediately",
+  },
+  "peer-unreachable": {
+    cause:
+      "a firewall or policy blocks the path between two peers, or it has a wrong MTU; the peer's gateway gets no endorsements from the other",
+    action: "run npx consortium check, and restore connectivity",
   },
   "state-database": {
     cause: "the peer's CouchDB is down, or its state database is corrupt",
@@ -148,6 +164,7 @@ export const fabricStatus: NetworkStatusRules = {
       ...(kafka ? partitionsAtRisk(kafka) : []),
       ...orderersWithoutVote(observed.quorums),
       ...peersCutOff(plan, observed, reported),
+      ...peersApart(observed, reported),
       ...ledgersBehind(plan, observed),
     ];
   },
@@ -231,6 +248,13 @@ function fabricMonitoring({ own, health, unlessPlanned }: MetricSelectors) {
       for: "1m",
       severity: "warning",
       summary: "{{ $labels.service }} reaches no orderer of {{ $labels.channel }}",
+    },
+    {
+      alarm: "peer-unreachable",
+      expr: `consortium_service_unreached${health} == 1 ${unlessPlanned}`,
+      for: "1m",
+      severity: "warning",
+      summary: "{{ $labels.service }} does not reach {{ $labels.other }}",
     },
     {
       alarm: "chaincode-failures",
