@@ -49,6 +49,18 @@ test("a failed rebuild of a server is continued with the same selector", async (
   await stack.expectFailure("recover node server:o3", "npx consortium recover node server:o3 --stack dev");
 });
 
+test("a stopped member is started before the rebuild that needs it continues", async () => {
+  const stack = withReplacedServer();
+  deploy(stack);
+  stack.effects.fail("up --refresh");
+  await stack.expectFailure("recover node server:o3", "cannot up --refresh");
+  stack.nodes.get("orderer0.example.com").status = "exited";
+  expect((await realStatus(stack)).next?.slice(0, 2)).toEqual([
+    "npx consortium service start orderer0.example.com --stack dev",
+    "npx consortium recover node server:o3 --stack dev",
+  ]);
+});
+
 test("--with-data deletes the data of no more than one member", async () => {
   const stack = withReplacedServer();
   expect((await stack.run("recover node server:o3 --with-data")).output).toContain("exactly one is required");

@@ -12,7 +12,6 @@ import { sleep } from "../../runtime/poll.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { withVolumes } from "../../runtime/volume.js";
 import { outputsOf, type StateExport } from "../../state/export.js";
-import type { Journal } from "../../state/journal.js";
 import { isDeclarative } from "../../state/phases.js";
 import { emptyStatus, statusIn } from "../../state/status.js";
 import { isUpdateUnfinished } from "../../topology/changes/deployed.js";
@@ -119,7 +118,7 @@ export function collectStatus(
 
 /** Completes a report with what is in progress, and with the commands that lead to health. */
 async function withProgress(
-  inspected: InspectedStack & { readonly journal: Journal | undefined },
+  inspected: InspectedStack,
   observation: Observation,
   evaluate: (findings: readonly StatusFinding[]) => StatusReport,
 ): Promise<StackReport> {

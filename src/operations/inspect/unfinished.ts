@@ -5,7 +5,7 @@ import type { StateExport } from "../../state/export.js";
 import { hasPendingOperations } from "../../state/export.js";
 import { restoreIn } from "../../state/in-progress.js";
 import type { Journal } from "../../state/journal.js";
-import { unfinishedIn, unfinishedText } from "../../state/journal.js";
+import { entryOf, unfinishedIn, unfinishedText } from "../../state/journal.js";
 import { isDeclarative, type OperationKind, type PhaseName } from "../../state/phases.js";
 import { emptyStatus, networkOf, type Status, statusIn } from "../../state/status.js";
 import { isUpdateUnfinished } from "../../topology/changes/deployed.js";
@@ -120,11 +120,12 @@ export interface StackReport extends StatusReport {
 export interface InspectedStack extends Pick<CommandContext, "plan" | "connections"> {
   readonly stackRef: StackRef;
   readonly state: StateExport | undefined;
+  readonly journal: Journal | undefined;
 }
 
 /** Returns the commands that lead to a healthy network, the most urgent first. */
 export async function recommendedCommands(
-  { stackRef, plan, state, connections }: InspectedStack,
+  { stackRef, plan, state, journal, connections }: InspectedStack,
   report: StackReport,
   unfinished: readonly UnfinishedWork[],
 ): Promise<string[]> {
@@ -171,15 +172,22 @@ export async function recommendedCommands(
   const isAccepting =
     findings.some(({ alarm }) => alarm === "revocation-not-in-force") &&
     rebuilds.length + missing.length === 0;
+  // A rebuild needs the other members, whereas other operations keep nodes stopped on purpose.
+  const [latest] = journal ? unfinishedIn(journal) : [];
+  const rebuilt =
+    journal && latest?.kind === "recover node" && entryOf<string[]>(journal, latest.kind)?.facts;
+  const needed = rebuilt ? stopped.filter((name) => !rebuilt.includes(name)) : [];
+  const start = (names: readonly string[]) =>
+    names.length > 0 && `npx consortium service start ${names.join(" ")}`;
   const all = [
-    ...on([update && "npx consortium recover update", replaced.awaited]),
+    ...on([update && "npx consortium recover update", replaced.awaited, start(needed)]),
     ...continuing(false),
     // A refresh, as in every rebuild, would connect to the old address.
     ...on([state !== undefined && movedServers(plan, statusIn(state)).length > 0 && "pulumi up"]),
     // `service start` publishes lost revocations too, and an update does not start stopped nodes.
     ...on([isAccepting && stopped.length === 0 && "pulumi up"]),
     ...on([
-      stopped.length > 0 && `npx consortium service start ${stopped.join(" ")}`,
+      !rebuilt && start(stopped),
       ...rebuilds,
       missing.length > 0 && "pulumi up --refresh",
       ...findings.flatMap(({ next }) => next ?? []),
