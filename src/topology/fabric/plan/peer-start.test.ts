@@ -21,7 +21,8 @@ import {
 const peer = `#!/bin/sh
 cd "\${0%/*}"
 case $2 in
-  getinfo) [ -e height ] || { echo "Error: access denied for [GetChainInfo][trade]"; exit 1; }
+  getinfo) [ -s starts ] || exit 1
+    [ -e height ] || { echo "Error: access denied for [GetChainInfo][trade]"; exit 1; }
     echo "Blockchain info: {\\"height\\":$(cat height),\\"currentBlockHash\\":\\"x\\"}" ;;
   fetch) echo $9 >>dialled; cp \${9%:*} $4 && echo "Retrieving last config block: $(head -n 1 $4)" >&2 ;;
   list) [ -e starts ] ;;
