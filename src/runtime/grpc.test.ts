@@ -83,6 +83,51 @@ test("a call that could not connect does not keep reconnecting after it has fail
   expect(sockets).toEqual([...new Set(sockets)]);
 });
 
+/** Starts a server that counts its requests, and returns a function that calls it through a route of one owner. */
+async function reused(serve: (stream: ServerHttp2Stream) => void) {
+  const counts = { requests: 0, tunnels: [] as net.Socket[] };
+  const server = createSecureServer({ key: pem, cert: pem }).on("stream", (stream: ServerHttp2Stream) => {
+    counts.requests += 1;
+    serve(stream.on("error", () => {}));
+  });
+  onTestFinished(() => {
+    for (const tunnel of counts.tunnels) tunnel.destroy();
+    server.close();
+  });
+  await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
+  const dial = async () => {
+    const tunnel = connect((server.address() as AddressInfo).port, "127.0.0.1");
+    counts.tunnels.push(tunnel);
+    return tunnel;
+  };
+  const send = (owner: object = counts, name = "peer0") =>
+    grpcCall({ owner, endpoint: "peer0:1", dial }, { name, ca: pem }, "/test.Service/Method", Buffer.of(), 1);
+  return { counts, send };
+}
+
+test("calls share a connection, unless it has closed, or belongs to another owner or name", async () => {
+  const { counts, send } = await reused(sending(1));
+  await send();
+  await send();
+  expect(counts.tunnels).toHaveLength(1);
+  counts.tunnels[0]?.destroy();
+  await send();
+  await send({});
+  expect(counts.tunnels).toHaveLength(3);
+  await expect(send(counts, "peer1")).rejects.toThrow("peer1");
+});
+
+test("a message without an answer is not sent again, and its connection is not reused", async () => {
+  let isSilent = false;
+  const { counts, send } = await reused((stream) => isSilent || sending(1)(stream));
+  await send();
+  isSilent = true;
+  await expect(send()).rejects.toThrow("no response");
+  isSilent = false;
+  await send();
+  expect([counts.requests, counts.tunnels.length]).toEqual([3, 2]);
+});
+
 test("the library loads when the sources run under tsx", { timeout: 60_000 }, () => {
   const script = `const { Client } = await import("./grpc-library.ts"); console.log(typeof Client)`;
   const args = ["--import", "tsx", "--input-type=module", "--eval", script];

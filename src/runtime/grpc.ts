@@ -1,12 +1,7 @@
-import { once } from "node:events";
-import { mkdtempSync, rmSync } from "node:fs";
-import { createServer } from "node:net";
-import { join } from "node:path";
-import type { Duplex } from "node:stream";
-import { finished } from "node:stream";
+import { Duplex } from "node:stream";
 import type { ServiceError } from "@grpc/grpc-js";
+import { type GrpcRoute, type GrpcServer, keepChannel, openChannel, takeChannel } from "./grpc-channel.js";
 import { limits } from "./limits.js";
-import { socketDirectory } from "./socket-directory.js";
 
 /** A gRPC call that ended with a status other than OK. */
 export class GrpcError extends Error {
@@ -22,15 +17,9 @@ export class GrpcError extends Error {
   }
 }
 
-/** A gRPC server, by the name and the CA (PEM) of its TLS certificate. */
-export interface GrpcServer {
-  readonly name: string;
-  /** Absent if the server does not use TLS. */
-  readonly ca?: string;
-}
-
 /**
- * Sends one message to a gRPC method through a TCP tunnel, returns the first response, and closes the tunnel.
+ * Sends one message to a gRPC method, and returns the first response. It never sends the message again.
+ * @param route a tunnel, which is closed afterwards, or a route, whose next call may reuse the connection
  * @param path the method's path, e.g. `/orderer.AtomicBroadcast/Deliver`
  * @param message undefined if the server sends the first message
  * @param seconds timeout after the TLS handshake, extended by the transfer time of the sent and received bytes
@@ -38,48 +27,25 @@ export interface GrpcServer {
  * @throws GrpcError, or Error if the connection fails or the call times out
  */
 export async function grpcCall(
-  tunnel: Duplex,
-  { name, ca }: GrpcServer,
+  route: Duplex | GrpcRoute,
+  server: GrpcServer,
   path: string,
   message: Uint8Array | undefined,
   seconds: number = limits.answerSeconds,
   isLast: (response: Uint8Array) => boolean = () => true,
 ): Promise<Uint8Array> {
+  const channel = await (route instanceof Duplex ? openChannel(route, server) : takeChannel(route, server));
+  const { client, tunnel } = channel;
+  const { connectivityState, status } = await import("./grpc-library.js");
   let isConnected = false;
-  let received = 0;
+  let isAnswered = false;
   let timer: NodeJS.Timeout | undefined;
-  tunnel.on("error", () => {});
-  const { Client, credentials, connectivityState, status } = await import("./grpc-library.js");
-  // The library cannot use an open stream. The socket is in a directory with mode 0700.
-  const directory = mkdtempSync(join(socketDirectory(), "grpc-"));
-  const relay = createServer((socket) => {
-    relay.close();
-    rmSync(directory, { recursive: true, force: true });
-    socket
-      .on("error", () => {})
-      .pipe(tunnel)
-      .pipe(socket);
-    tunnel.on("data", (chunk: Buffer) => {
-      received += chunk.length;
-    });
-    finished(tunnel, () => socket.destroySoon());
-  });
-  const security = ca === undefined ? credentials.createInsecure() : credentials.createSsl(Buffer.from(ca));
-  const client = new Client(`unix:${directory}/s`, security, {
-    ...(ca !== undefined && { "grpc.ssl_target_name_override": name }),
-    "grpc.default_authority": name,
-    "grpc.max_receive_message_length": limits.grpcBytes,
-    // With the default of 64 KiB, a block of 49 MiB takes 800 round trips.
-    "grpc-node.flow_control_window": 4 * 1024 ** 2,
-    "grpc.enable_retries": 0,
-    "grpc.enable_channelz": 0,
-    "grpc.enable_http_proxy": 0,
-  });
+  let cancel = () => {};
+  channel.received = 0;
   try {
-    await once(relay.listen(`${directory}/s`), "listening");
     return await new Promise<Uint8Array>((resolve, reject) => {
       const expire = (credited: number) => {
-        const total = Math.min(received, limits.grpcBytes);
+        const total = Math.min(channel.received, limits.grpcBytes);
         if (total === credited) return reject(new Error(`no response within ${seconds} s`));
         timer = setTimeout(expire, ((total - credited) / limits.grpcBytesPerSecond) * 1000, total);
       };
@@ -87,7 +53,7 @@ export async function grpcCall(
         () =>
           reject(
             new Error(
-              `no ${ca === undefined ? "HTTP/2" : "TLS"} handshake within ${limits.handshakeSeconds} s`,
+              `no ${server.ca === undefined ? "HTTP/2" : "TLS"} handshake within ${limits.handshakeSeconds} s`,
             ),
           ),
         limits.handshakeSeconds * 1000,
@@ -108,9 +74,10 @@ export async function grpcCall(
         .makeBidiStreamRequest(path, raw, raw)
         .on("data", (response: Buffer) => {
           try {
-            if (isLast(response)) return resolve(response);
+            isAnswered = isLast(response);
+            if (isAnswered) return resolve(response);
             clearTimeout(timer);
-            received = 0;
+            channel.received = 0;
             timer = setTimeout(expire, seconds * 1000, 0);
           } catch (error) {
             reject(error);
@@ -123,6 +90,7 @@ export async function grpcCall(
             !isConnected ||
             code === status.CANCELLED ||
             client.getChannel().getConnectivityState(false) !== connectivityState.READY;
+          isAnswered ||= !isLost;
           const reason = details.replace(
             /^No connection established. Last error: (Error: )?|\. Resolution note: $/g,
             "",
@@ -137,14 +105,16 @@ export async function grpcCall(
                 ),
           );
         });
+      cancel = () => call.cancel();
       // The request stays open, because a server may end its response when the client ends the request.
       if (message) call.write(Buffer.from(message));
     });
   } finally {
     clearTimeout(timer);
-    client.close();
-    relay.close();
-    tunnel.destroy();
-    rmSync(directory, { recursive: true, force: true });
+    if (route instanceof Duplex || !isAnswered) channel.close();
+    else {
+      cancel();
+      keepChannel(route, server, channel);
+    }
   }
 }

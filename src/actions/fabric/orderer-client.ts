@@ -1,6 +1,11 @@
 import { randomBytes } from "node:crypto";
 import { common, gateway, google, orderer } from "@hyperledger/fabric-protos";
-import { lastConfigIn, ordererEnvelope, type SigningIdentity } from "../../protocols/fabric/blocks/index.js";
+import {
+  lastConfigIn,
+  ordererEnvelope,
+  readBlock,
+  type SigningIdentity,
+} from "../../protocols/fabric/blocks/index.js";
 import { encode } from "../../protocols/fabric/blocks/message.js";
 import { GrpcError, grpcCall } from "../../runtime/grpc.js";
 import { limits } from "../../runtime/limits.js";
@@ -32,7 +37,9 @@ export class OrdererClient {
   /** Fetches a channel's latest configuration block without verifying it. To build an update, use `ChannelReader`. */
   async configBlock(channel: string): Promise<Uint8Array | OrdererRefusal> {
     const newest = await this.block(channel, "newest");
-    return newest instanceof Uint8Array ? this.block(channel, lastConfigIn(newest)) : newest;
+    if (!(newest instanceof Uint8Array)) return newest;
+    const number = lastConfigIn(newest);
+    return number === readBlock(newest).number ? newest : this.block(channel, number);
   }
 
   /** Fetches a block by number. */
@@ -126,8 +133,9 @@ export class OrdererClient {
 
   async #call(path: string, message: Uint8Array, seconds: number): Promise<Uint8Array> {
     const { name, host, port, tlsCaCertificate } = this.orderer;
-    const service = await this.#runtime.to(this.orderer);
-    return grpcCall(await service.dial(host, port), { name, ca: tlsCaCertificate }, path, message, seconds);
+    const dial = async () => (await this.#runtime.to(this.orderer)).dial(host, port);
+    const route = { owner: this.#runtime, endpoint: `${host}:${port}`, dial };
+    return grpcCall(route, { name, ca: tlsCaCertificate }, path, message, seconds);
   }
 }
 

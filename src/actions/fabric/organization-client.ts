@@ -371,8 +371,9 @@ export class OrganizationClient {
 
   async #callPeer(target: Target, method: string, message: Uint8Array, seconds: number): Promise<Uint8Array> {
     const { node, tlsCaCertificate } = target;
-    const stream = await (await this.#runtime.to(this.#located(node))).dial(node.address, node.port);
-    return grpcCall(stream, { name: node.name, ca: tlsCaCertificate }, method, message, seconds);
+    const dial = async () => (await this.#runtime.to(this.#located(node))).dial(node.address, node.port);
+    const route = { owner: this.#runtime, endpoint: `${node.address}:${node.port}`, dial };
+    return grpcCall(route, { name: node.name, ca: tlsCaCertificate }, method, message, seconds);
   }
 
   #orderers(channel: string): OrdererClient[] {
