@@ -13,8 +13,10 @@ const debugVariable = "PULUMI_DEBUG_PROMISE_LEAKS";
  */
 export function withoutStackTraces<T>(construct: () => T): T {
   if (process.env[debugVariable]) return construct();
-  const { stackTraceLimit } = Error;
+  const { stackTraceLimit, prepareStackTrace } = Error;
   Error.stackTraceLimit = 0;
+  // The SDK lifts the limit to record where each resource was declared. Those frames would be a sixth of the state.
+  Error.prepareStackTrace = String;
   try {
     return construct();
   } catch (error) {
@@ -23,5 +25,6 @@ export function withoutStackTraces<T>(construct: () => T): T {
     throw error;
   } finally {
     Error.stackTraceLimit = stackTraceLimit;
+    Error.prepareStackTrace = prepareStackTrace;
   }
 }
