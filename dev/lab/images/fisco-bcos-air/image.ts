@@ -1,6 +1,7 @@
 import { resolve } from "node:path";
 import { checkoutPath } from "../../../../src/runtime/checkout.js";
 import { baseEntries } from "../base.js";
+import { debianParts } from "../debian.js";
 import { type LabImage, searchPath } from "../image.js";
 import { nodeEntries, nodeInputs } from "../node.js";
 import { programEntry } from "../program.js";
@@ -35,6 +36,8 @@ const stub: LabImage = {
       layers: [
         await baseEntries(),
         await nodeEntries(onLine),
+        // Upstream's image is based on Ubuntu, and a new node waits for the others with Bash.
+        (await debianParts([], onLine, ["bash", "libtinfo6"])).entries,
         [
           await programEntry("/usr/local/bin/fisco-bcos.mjs", "dev/lab/stubs/fisco-air/main.ts"),
           {
