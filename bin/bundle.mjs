@@ -5,6 +5,8 @@
  * This file and bin/consortium.mjs use only the syntax of Node.js 12, so that it too reaches the version check.
  */
 import { existsSync, readFileSync, statSync } from "node:fs";
+import nodeModule from "node:module";
+import { fileURLToPath } from "node:url";
 
 const at = (path) => new URL(`../${path}`, import.meta.url);
 
@@ -43,6 +45,8 @@ export async function load(program) {
     fail(
       "Pulumi does not support Yarn's Plug'n'Play. Run: yarn config set nodeLinker node-modules && yarn install",
     );
+  // Not in the default directory, where other users of this machine could plant code.
+  nodeModule.enableCompileCache(fileURLToPath(at(".cache/compiled")));
   const file = `${program.replace("/", "-")}.mjs`;
   if (!existsSync(at("index.ts"))) {
     if (existsSync(at(`dist/${file}`))) return import(at(`dist/${file}`).href);

@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import addCompletion from "@bomb.sh/tab/commander";
 import { Command } from "commander";
+import type { EarlyExport } from "../operations/stack/stack-ref.js";
 import { checkoutPath } from "../runtime/checkout.js";
 import { commandGroups } from "./commands.js";
 import { auditedCommands, register } from "./runner.js";
@@ -19,7 +20,7 @@ Examples:
   source <(consortium completion bash)    # requires the bash-completion package`;
 
 /** Creates the CLI with all commands. @param finish receives the exit status of a command that did not throw */
-export function createProgram(finish: (status: number) => void): Command {
+export function createProgram(finish: (status: number) => void, early?: EarlyExport): Command {
   const { version } = JSON.parse(readFileSync(checkoutPath("package.json"), "utf8")) as { version: string };
   const program = new Command("consortium")
     .description(about)
@@ -35,7 +36,7 @@ export function createProgram(finish: (status: number) => void): Command {
   const audited = auditedCommands(Object.values(commandGroups).flat());
   for (const [heading, commands] of Object.entries(commandGroups)) {
     program.commandsGroup(`${heading}:`);
-    for (const command of commands) register(program, command, { audited, finish });
+    for (const command of commands) register(program, command, { audited, finish, early });
   }
   addCompletion(program, { completionCommandName: "completion" });
   program.commands.find((one) => one.name() === "completion")?.addHelpText("after", completionHelp);

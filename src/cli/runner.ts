@@ -10,6 +10,7 @@ import { commandHooks, readQuorumClients } from "../operations/networks.js";
 import type { Change, Outcome } from "../operations/outcome.js";
 import { recordEvent } from "../operations/record-event.js";
 import {
+  type EarlyExport,
   loadDeployedPlan,
   loadPlan,
   resolveStack,
@@ -21,7 +22,10 @@ import { quotedText } from "../operations/text/lines.js";
 import { paintFor, table } from "../operations/text/table.js";
 import { ConnectionPool, interactiveDialPolicy } from "../runtime/connection-pool.js";
 import { createRuntime } from "../runtime/create-runtime.js";
+import { inScope, logProgress, logToStderr } from "../runtime/scope.js";
+import { CommandPool } from "../runtime/ssh/command-pool.js";
 import { messageOf } from "../runtime/ssh/errors.js";
+import { reportingWaits } from "../runtime/waiting.js";
 import type { AnyCommand, CliCommand } from "./command.js";
 import { createPrompt } from "./output/prompt.js";
 import { explainSystemError } from "./system-error.js";
@@ -37,6 +41,7 @@ interface Registration {
   readonly audited: readonly string[];
   /** Receives the exit status of a command that did not throw. */
   finish(status: number): void;
+  readonly early?: EarlyExport | undefined;
 }
 
 /** Registers a command and adds the common options that its declaration requires. */
@@ -71,11 +76,23 @@ export function register(parent: Command, declared: AnyCommand, registration: Re
   const auditName = auditNameOf(declared, parent.parent ? parent.name() : undefined);
   command.action(async () => {
     try {
-      registration.finish(await execute(declared, auditName, command));
+      const work = () => execute(declared, auditName, command, registration.early);
+      registration.finish(await withSharedLogins(declared, work));
     } catch (error) {
       throw explainSystemError(error);
     }
   });
+}
+
+/** Runs a command with one login for each server. On a terminal, one that only inspects names the servers that are late. */
+async function withSharedLogins({ dryRun }: CliCommand<never>, work: () => Promise<number>): Promise<number> {
+  const ssh = new CommandPool();
+  const run = () => inScope({ signal: new AbortController().signal, ssh, log: logToStderr }, work);
+  try {
+    return await (dryRun === undefined && process.stderr.isTTY ? reportingWaits(logProgress, run) : run());
+  } finally {
+    await ssh.close();
+  }
 }
 
 function addAcceptOption(command: Command, allowed: readonly Risk[]): void {
@@ -110,7 +127,12 @@ function auditNameOf({ name, auditName }: CliCommand<never>, parent: string | un
 }
 
 /** Runs a command, applies its change, prints the outcome and returns the exit status. */
-async function execute(declared: CliCommand<never>, auditName: string, command: Command): Promise<number> {
+async function execute(
+  declared: CliCommand<never>,
+  auditName: string,
+  command: Command,
+  early: EarlyExport | undefined,
+): Promise<number> {
   const options = command.opts<CommonOptions>();
   const args = command.processedArgs as never[];
   const invocation = {
@@ -135,7 +157,7 @@ async function execute(declared: CliCommand<never>, auditName: string, command: 
   if (declared.needs === "nothing") return complete(await declared.run(invocation, ...args), {});
   const stackRef = await (declared.needs === "stack file"
     ? resolveStackFile(options)
-    : resolveStack(options));
+    : resolveStack(options, early));
   if (!stackRef.applied && existsSync(stackRef.file)) requireReadable(stackRef.file);
   // Its updates would run without settings.
   if (declared.dryRun && stackRef.applied?.origin === "another file")

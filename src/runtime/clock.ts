@@ -12,10 +12,13 @@ export interface ClockSkew {
 /** Number of clock samples. The fastest response is used, because the first is often slow. */
 const clockSamples = 3;
 
+/** A sample that is this exact needs no other. */
+const exactSeconds = 0.2;
+
 /** Compares a server's clock with this machine's. */
 export async function measureClockSkew(connection: Connection): Promise<ClockSkew> {
   let best = await sampleClock(connection);
-  for (let sample = 1; sample < clockSamples; sample++) {
+  for (let sample = 1; sample < clockSamples && best.uncertainSeconds > exactSeconds; sample++) {
     const next = await sampleClock(connection);
     if (next.uncertainSeconds < best.uncertainSeconds) best = next;
   }

@@ -3,13 +3,11 @@ import { asHost, type HostOrPod } from "./pod.js";
 import { outputOf, rootShell } from "./shell.js";
 import { isSlow, messageOf } from "./ssh/errors.js";
 import { type Connection, type DialPolicy, dial, SshError } from "./ssh/index.js";
+import { interactiveDialPolicy } from "./ssh/pool.js";
 import type { ExecOptions } from "./ssh/types.js";
+import { waitingFor } from "./waiting.js";
 
-/**
- * The retry policy for interactive commands. An unreachable server times out after 10 s. If a server rejects concurrent
- * logins, the connection is attempted three times.
- */
-export const interactiveDialPolicy: DialPolicy = { attempts: 3, perDialSeconds: 10, deadlineSeconds: 15 };
+export { interactiveDialPolicy };
 
 /** A dial policy, and what happens after a server's connection has failed. */
 export interface PoolPolicy extends DialPolicy {
@@ -19,9 +17,6 @@ export interface PoolPolicy extends DialPolicy {
 
 /** The policy of read-only commands, in which a failed server must not delay the others. */
 export const failFast: PoolPolicy = { ...interactiveDialPolicy, failFast: true };
-
-/** The servers that {@link ConnectionPool.excludeUnreachable} has excluded, by name. */
-const excluded = new Map<string, SshError>();
 
 /** The connections of one action or command. Each is opened on first use. */
 export class ConnectionPool {
@@ -40,7 +35,7 @@ export class ConnectionPool {
 
   /** @throws SshError if the server is unreachable or its host key does not match. */
   to(server: SshHost): Promise<Connection> {
-    const known = excluded.get(server.name) ?? this.#unreachable.get(server.name);
+    const known = this.#unreachable.get(server.name);
     if (known) return Promise.reject(known);
     if (!this.#policy.failFast) return this.#connect(server);
     return this.#connect(server).catch((cause: unknown) => {
@@ -48,19 +43,6 @@ export class ConnectionPool {
       this.#unreachable.set(server.name, error);
       throw error;
     });
-  }
-
-  /** Connects to these servers now. Until this pool is closed, no pool tries one again that has not responded. */
-  async excludeUnreachable(servers: readonly SshHost[]): Promise<void> {
-    await Promise.all(
-      servers.map((server) =>
-        this.#connect(server, interactiveDialPolicy).catch((error: unknown) => {
-          if (!isUnreachable(error)) return;
-          excluded.set(server.name, error);
-          this.#end.signal.addEventListener("abort", () => excluded.delete(server.name));
-        }),
-      ),
-    );
   }
 
   /**
@@ -71,7 +53,8 @@ export class ConnectionPool {
   async runAsRoot(server: SshHost, what: string, script: string, timeoutSeconds?: number): Promise<string> {
     const connection = await this.to(server);
     const options = { stdin: script, ...(timeoutSeconds === undefined ? {} : { timeoutSeconds }) };
-    return outputOf(server.name, what, await connection.exec(rootShell(server.ssh.user), options));
+    const result = await waitingFor(server.name, connection.exec(rootShell(server.ssh.user), options));
+    return outputOf(server.name, what, result);
   }
 
   /** Runs a command on all servers in parallel. A server that fails does not stop the others. */
@@ -100,13 +83,13 @@ export class ConnectionPool {
     return Object.fromEntries([...this.#unreachable].map(([server, { message }]) => [server, message]));
   }
 
-  #connect(server: SshHost, given = this.#policy): Promise<Connection> {
+  #connect(server: SshHost): Promise<Connection> {
     const key = JSON.stringify(server.ssh);
     const known = this.#connections.get(key);
     if (known) return known;
-    const { failFast: _, ...usual } = given;
+    const { failFast: _, ...usual } = this.#policy;
     const policy = this.#failed.has(key) && !this.#policy.failFast ? { ...usual, attempts: 1 } : usual;
-    const connection = dial(server.ssh, policy, this.#end.signal);
+    const connection = waitingFor(server.name, dial(server.ssh, policy, this.#end.signal));
     this.#connections.set(key, connection);
     connection.catch(() => {
       this.#connections.delete(key);

@@ -1,8 +1,11 @@
-import { type ClientRequest, type IncomingMessage, type RequestOptions, request } from "node:http";
+import type { ClientRequest, IncomingMessage, RequestOptions } from "node:http";
 import type { Duplex } from "node:stream";
 import { ByteQueue } from "./bytes.js";
 import { limits } from "./limits.js";
 import { messageOf } from "./ssh/errors.js";
+
+/** An import of the module would load its WebSocket client too, which delays every start by 50 ms. */
+export const { request: httpRequest } = process.getBuiltinModule("node:http");
 
 /** The number of bytes at the start of a response that are passed to `lengthOf`. */
 const startBytes = 16 * 1024;
@@ -177,7 +180,7 @@ async function roundTrip(
   { maxBytes, ...options }: HttpOptions,
   body?: string | Uint8Array,
 ): Promise<HttpResponse> {
-  const response = await responseTo(request({ ...options, createConnection: () => socket }).end(body));
+  const response = await responseTo(httpRequest({ ...options, createConnection: () => socket }).end(body));
   return { status: response.statusCode ?? 0, body: await readBody(response, maxBytes) };
 }
 

@@ -72,13 +72,13 @@ export function failedAttempt(error: unknown): { readonly observed: string } {
 /** The interval between the progress lines of a wait. */
 export const reportIntervalMs = 15_000;
 
-/** Polls with backoff (250 ms to 2 s) until an attempt succeeds, and reports a long wait. A rising height renews the deadline. @throws TimeoutError */
+/** Polls with backoff (50 ms to 2 s) until an attempt succeeds, and reports a long wait. A rising height renews the deadline. @throws TimeoutError */
 export async function pollUntil<T>(
   deadline: Deadline,
   what: string,
   probe: () => Promise<Attempt<T>>,
 ): Promise<T> {
-  const backoff = { pauseMs: 250, factor: 1.5, maxMs: 2000 };
+  const backoff = { pauseMs: 50, factor: 1.5, maxMs: 2000 };
   let reported = 0;
   const progress = new Progress();
   const last = await poll(backoff, probe, (one, elapsedMs, pauseMs) => {

@@ -1,6 +1,6 @@
 /**
  * Concurrent actions share one process. A scope gives each of them what a process of its own would: its log, its caches,
- * and an end at which all its work stops. Code outside a scope, such as a CLI command, logs to stderr.
+ * and an end at which all its work stops. A CLI command is one scope. Code outside a scope logs to stderr.
  */
 
 import { AsyncLocalStorage } from "node:async_hooks";
@@ -54,8 +54,11 @@ export const logProgress = (text: string): void => log("progress", text);
 /** Reports a warning. Pulumi repeats it in the diagnostics. */
 export const logWarning = (text: string): void => log("warning", text);
 
+export const logToStderr: Scope["log"] = (level, text) =>
+  void process.stderr.write(`${level === "warning" ? "warning: " : ""}${text}\n`);
+
 function log(level: "progress" | "warning", text: string): void {
   const scope = currentScope();
-  if (!scope) process.stderr.write(`${level === "warning" ? "warning: " : ""}${text}\n`);
+  if (!scope) logToStderr(level, text);
   else if (!scope.signal.aborted) scope.log(level, sanitizeLines(text));
 }

@@ -116,7 +116,7 @@ test("generic code imports Kubernetes modules only in the listed places", () => 
       "components/deployment-target.ts",
       "components/networks.ts",
       // Maps ClusterError to an exit status
-      "src/cli/main.ts",
+      "src/cli/run-program.ts",
       // Probes the external addresses in the stack outputs, if there are any
       "src/operations/inspect/collect-status.ts",
       "src/operations/target.ts",

@@ -43,6 +43,8 @@ export class WaitError extends TimeoutError {
 
 const firstPauseMs = 200;
 const longestPauseMs = 2000;
+/** A longer pause is at most this share of the time waited so far, so polling lengthens a wait by no more. */
+const pauseShare = 0.1;
 /** Time that a restarted container must run before it counts as stable. */
 const steadyMs = 5000;
 /**
@@ -109,7 +111,7 @@ export async function waitUntil({
       const seconds = Math.round((now - startedAt) / 1000);
       logProgress(`after ${seconds} s: ${[text, ...unsteady.map(conditionText)].filter(Boolean).join("; ")}`);
     }
-    await sleep(pause);
+    await sleep(Math.min(pause, Math.max(firstPauseMs, (now - startedAt) * pauseShare)));
   }
 }
 

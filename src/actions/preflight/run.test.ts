@@ -75,7 +75,13 @@ test("each service port of another server is probed", async () => {
 });
 
 describe("a server that is reachable but does not finish in time", () => {
-  useLimits({ dockerSeconds: 0.2, killSeconds: 0.2, graceSeconds: 0.1 });
+  useLimits({
+    commandSeconds: 0.2,
+    answerSeconds: 0.2,
+    dockerSeconds: 0.2,
+    killSeconds: 0.2,
+    graceSeconds: 0.1,
+  });
 
   test("is reported as slow, with the setting that allows more time", async () => {
     const stuck = await startServer({ authorized: agent.publicKey, fault: "stuck" });

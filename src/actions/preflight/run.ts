@@ -6,6 +6,7 @@ import { limits } from "../../runtime/limits.js";
 import { isSlow, messageOf } from "../../runtime/ssh/errors.js";
 import { type Connection, describeTarget, dial, SshError } from "../../runtime/ssh/index.js";
 import { inProject } from "../../runtime/ssh/local.js";
+import { waitingFor } from "../../runtime/waiting.js";
 import type { PreflightSpec } from "../specs.js";
 import { checkAddress } from "./check-address.js";
 import { checkClaims } from "./check-claims.js";
@@ -24,7 +25,7 @@ export function runPreflights(
   login?: PullLogin,
 ): Promise<PreflightReport[]> {
   const access: ImageAccess = { login, onHub: new Map() };
-  return Promise.all(specs.map((spec) => checkServer(spec, access)));
+  return Promise.all(specs.map((spec) => waitingFor(spec.server.name, checkServer(spec, access))));
 }
 
 /** The checks that need a running engine. */
@@ -51,12 +52,18 @@ async function checkServer(spec: PreflightSpec, access: ImageAccess): Promise<Pr
   }
   try {
     const { port } = spec.server.ssh;
+    // The script's load would make the measurement less exact.
+    const [clock, forwarding] = await Promise.all([
+      measureClockSkew(connection),
+      readForwarding(connection, port),
+    ]);
     const script = await connection.exec(factsShell, {
       stdin: factsScript(spec),
       timeoutSeconds: limits.dockerSeconds,
     });
     const facts = {
-      ...(await readConnectionFacts(connection, port)),
+      clock,
+      ...forwarding,
       preamble: script.preamble,
       archiveError: spec.archive && (await unreadable(spec.archive)),
     };
@@ -146,9 +153,11 @@ function describeSshFailure({ failure }: SshError): string {
   return words[failure] ?? failure;
 }
 
-async function readConnectionFacts(connection: Connection, sshPort: number): Promise<ConnectionFacts> {
-  const clock = await measureClockSkew(connection);
-  const tcp = await connection.connectTcp("127.0.0.1", sshPort).then(
+async function readForwarding(
+  connection: Connection,
+  sshPort: number,
+): Promise<Omit<ConnectionFacts, "clock">> {
+  const overTcp = connection.connectTcp("127.0.0.1", sshPort).then(
     (socket) => {
       socket.destroy();
       return undefined;
@@ -157,15 +166,15 @@ async function readConnectionFacts(connection: Connection, sshPort: number): Pro
     (error: unknown) =>
       error instanceof SshError && error.failure === "prohibited" ? shortReason(error) : undefined,
   );
-  const docker = await connection
+  const overSocket = connection
     .connectUnix(dockerSocket)
     .then((socket) => httpGet(socket, "docker", "/_ping"))
     .then(
       ({ status }) => (status === 200 ? undefined : `returns ${status}`),
       (error: unknown) => shortReason(error),
     );
+  const [tcp, docker] = await Promise.all([overTcp, overSocket]);
   return {
-    clock,
     ...(tcp === undefined ? {} : { tcpForwarding: tcp }),
     ...(docker === undefined ? {} : { dockerApi: docker }),
   };

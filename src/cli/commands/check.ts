@@ -8,13 +8,16 @@ import {
 } from "../../actions/preflight/report.js";
 import { type ExitStatus, UsageError } from "../../operations/errors.js";
 import { selectionHelp, selectServices, servicesArgument } from "../../operations/selection.js";
-import { callBackend } from "../../operations/stack/pulumi.js";
-import { loadPlanAndSettings, requireMachines, type StackRef } from "../../operations/stack/stack-ref.js";
+import {
+  exportState,
+  loadPlanAndSettings,
+  requireMachines,
+  type StackRef,
+} from "../../operations/stack/stack-ref.js";
 import { operationsOf } from "../../operations/target.js";
 import { joinLines } from "../../operations/text/lines.js";
 import { type Paint, plain, type Style, table } from "../../operations/text/table.js";
 import { lastLines } from "../../runtime/process.js";
-import type { StateExport } from "../../state/export.js";
 import { networkOf } from "../../state/status.js";
 import type { CliCommand } from "../command.js";
 
@@ -63,12 +66,13 @@ export const check: CliCommand = {
  * @throws UsageError when the state cannot be read, because ownership of containers and volumes is then unknown
  */
 async function readNetworkId(stackRef: StackRef): Promise<string | undefined> {
-  const { code, stdout, stderr } = await callBackend(["stack", "export"], stackRef);
-  if (code === 0) return networkOf(JSON.parse(stdout) as StateExport);
-  if (isNoStack(stderr)) return undefined;
-  throw new UsageError(
-    `cannot read the Pulumi state of stack ${stackRef.stack}, which is needed to identify the stack's containers and volumes\n${lastLines(stderr, 5)}`,
-  );
+  return exportState(stackRef).then(networkOf, (error: unknown) => {
+    if (!(error instanceof UsageError)) throw error;
+    if (isNoStack(error.message)) return undefined;
+    throw new UsageError(
+      `cannot read the Pulumi state of stack ${stackRef.stack}, which is needed to identify the stack's containers and volumes\n${lastLines(error.message, 5)}`,
+    );
+  });
 }
 
 /** Checks whether Pulumi reports that the stack does not exist, which means that nothing is deployed yet. */

@@ -2,14 +2,12 @@ import type { NetworkDrift } from "../../operations/command-hooks.js";
 import { type ExitStatus, UsageError } from "../../operations/errors.js";
 import { commandHooks } from "../../operations/networks.js";
 import { refuseStaleComparison } from "../../operations/stack/current-state.js";
-import { callBackend } from "../../operations/stack/pulumi.js";
-import { loadPlan, type StackRef } from "../../operations/stack/stack-ref.js";
+import { exportDecrypted, loadPlan, type StackRef } from "../../operations/stack/stack-ref.js";
 import { operationsOf } from "../../operations/target.js";
 import { joinLines } from "../../operations/text/lines.js";
 import { type Paint, plain, table } from "../../operations/text/table.js";
-import { lastLines } from "../../runtime/process.js";
 import { sanitize } from "../../runtime/sanitize.js";
-import { outputsOf, type StateExport } from "../../state/export.js";
+import { outputsOf } from "../../state/export.js";
 import { networkOf, statusIn } from "../../state/status.js";
 import { certificateDrift } from "../../topology/health/drift/certificates.js";
 import { sortDrift } from "../../topology/health/drift/compare.js";
@@ -67,7 +65,7 @@ export const drift: CliCommand = {
 
 async function detectDrift(stackRef: StackRef): Promise<DriftReport> {
   const plan = await loadPlan(stackRef);
-  const state = await exportDecryptedState(stackRef);
+  const state = await exportDecrypted(stackRef);
   const network = networkOf(state);
   if (network === undefined)
     throw new UsageError(
@@ -88,13 +86,6 @@ async function detectDrift(stackRef: StackRef): Promise<DriftReport> {
     failedQueries: all.flatMap((one) => one.failedQueries).sort((a, b) => byName(a.what, b.what)),
     skippedChecks: all.flatMap((one) => one.skippedChecks),
   };
-}
-
-/** Exports the state with secrets in plain text, in memory only. */
-async function exportDecryptedState(stackRef: StackRef): Promise<StateExport> {
-  const { code, stdout, stderr } = await callBackend(["stack", "export", "--show-secrets"], stackRef);
-  if (code !== 0) throw new UsageError(`the state cannot be read: ${lastLines(stderr, 1).trim()}`);
-  return JSON.parse(stdout) as StateExport;
 }
 
 /** Returns the exit status. An incomplete report gives 2, whether or not drift was found. */

@@ -57,7 +57,6 @@ export interface CreatedBackup extends Manifest {
 /** Saves the volumes that can be saved now, the state and the project files. It writes nothing to the state. */
 export const backupOperation = operation("backup create", {
   async observe({ stackRef, observed, context, once }: OperationRequest) {
-    await once("servers", () => context.connections.excludeUnreachable(context.plan.servers));
     const { state, network } = await readDeployedState(observed, context.plan);
     if (hasPendingOperations(state))
       throw new Refused({

@@ -143,7 +143,7 @@ function recoverServerProcedure(
 async function probeLostServer(
   target: SshTarget,
   sources: readonly ProbeSource[],
-  policy: DialPolicy = {},
+  policy: DialPolicy = { isDecisive: true },
 ): Promise<ServerProbeResult> {
   if (target.jump && (await tryLogin(target.jump, policy)) !== undefined)
     return { kind: "unknown", reason: `cannot log in to its jump host ${target.jump.host}` };

@@ -3,6 +3,7 @@ import { interactiveDialPolicy } from "../../runtime/connection-pool.js";
 import type { SshHost } from "../../runtime/host.js";
 import { rootShell } from "../../runtime/shell.js";
 import { dial } from "../../runtime/ssh/index.js";
+import { waitingFor } from "../../runtime/waiting.js";
 import type { StateExport } from "../../state/export.js";
 import { serverDrift } from "../../topology/health/drift/compare.js";
 import type { ActualServer, Desired } from "../../topology/health/drift/types.js";
@@ -27,7 +28,7 @@ export async function detectServerDrift(plan: Plan, state: StateExport): Promise
       .map(async (server) => {
         try {
           seen[server.name] = {
-            ...(await observeServer(desired, server)),
+            ...(await waitingFor(server.name, observeServer(desired, server))),
             isInOperation: intended.length > 0,
           };
         } catch (error) {

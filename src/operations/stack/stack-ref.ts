@@ -22,7 +22,7 @@ import { withoutSecrets } from "../../config/secrets.js";
 import { hasNoSettings, readStackFile, type StackFile } from "../../config/stack-file.js";
 import { stackOfFile } from "../../config/stack-name.js";
 import { scaled } from "../../runtime/limits.js";
-import { lastLines } from "../../runtime/process.js";
+import { lastLines, type ProcessResult } from "../../runtime/process.js";
 import { logWarning } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { resolveSshPathsFrom, useLocalLogins } from "../../runtime/ssh/local.js";
@@ -83,6 +83,31 @@ export interface StackRef extends SettingsSources {
   readonly excluded?: readonly string[];
   /** The state that all reads share; see {@link withSharedState}. */
   readonly state?: Promise<StateExport>;
+  /** The export that {@link withSharedState} has started. It fails if the secrets cannot be decrypted. */
+  readonly decrypted?: Promise<StateExport>;
+}
+
+/** An export that began before the command line was parsed, with the options that it has assumed. */
+export interface EarlyExport {
+  readonly stack: string | undefined;
+  readonly cwd: string | undefined;
+  readonly secrets: "encrypted" | "decrypted";
+  readonly result: Promise<ProcessResult>;
+}
+
+/** Makes an early export the state of all reads. A failed one is repeated, which prompts for a passphrase or reports the cause. */
+function withEarlyExport(stackRef: StackRef, { secrets, result }: EarlyExport): StackRef {
+  const state = result.then(({ code, stdout }) => {
+    if (code === 0) return parseExport(stackRef, stdout);
+    return secrets === "decrypted"
+      ? exportDecrypted(stackRef, scaled(30))
+      : exportState(stackRef, scaled(20));
+  });
+  // The readers report the failure.
+  state.catch(() => {});
+  return secrets === "decrypted"
+    ? withSharedState({ ...stackRef, decrypted: state })
+    : { ...stackRef, state };
 }
 
 /** The options that select a stack. */
@@ -140,8 +165,10 @@ export async function resolveStackFile(options: StackOptions): Promise<StackRef>
  * last update. The user's program never runs.
  * @throws UsageError when the project, the stack or its settings are not found
  */
-export async function resolveStack(options: StackOptions): Promise<StackRef> {
-  const stackRef = await locateStack(options);
+export async function resolveStack(options: StackOptions, early?: EarlyExport): Promise<StackRef> {
+  const located = await locateStack(options);
+  const isSame = early !== undefined && early.stack === options.stack && early.cwd === options.cwd;
+  const stackRef = isSame ? withEarlyExport(located, early) : located;
   const { file, component } = stackRef;
   const local = readStackFile(file, stackRef.folder);
   const isEmpty = hasNoSettings(file, local);
@@ -398,7 +425,11 @@ async function runExport(
   ...options: string[]
 ): Promise<StateExport> {
   const args = ["stack", "export", ...options, "--non-interactive"];
-  const state = JSON.parse(await runPulumi(args, { ...stackRef, timeoutSeconds })) as StateExport;
+  return parseExport(stackRef, await runPulumi(args, { ...stackRef, timeoutSeconds }));
+}
+
+function parseExport(stackRef: StackRef, printed: string): StateExport {
+  const state = JSON.parse(printed) as StateExport;
   requireFormat(state, `the state of stack ${stackRef.stack}`);
   return state;
 }
@@ -408,17 +439,22 @@ export async function exportState(stackRef: StackRef, timeoutSeconds = 120): Pro
   return stackRef.state ?? runExport(stackRef, timeoutSeconds);
 }
 
+/** Exports the state with its secrets in plain text, in memory only. @throws UsageError when it cannot be read */
+export async function exportDecrypted(stackRef: StackRef, timeoutSeconds = 120): Promise<StateExport> {
+  return stackRef.decrypted ?? runExport(stackRef, timeoutSeconds, "--show-secrets");
+}
+
 /**
  * Returns a stack whose state and outputs are read with one start of the Pulumi CLI. The state is decrypted if
  * possible, so use it only in commands that neither print nor store it.
  */
 export function withSharedState(stackRef: StackRef): StackRef {
-  const state = runExport(stackRef, scaled(30), "--show-secrets").catch(() =>
-    exportState(stackRef, scaled(20)),
-  );
+  if (stackRef.decrypted && stackRef.state) return stackRef;
+  const decrypted = exportDecrypted(stackRef, scaled(30));
+  const state = decrypted.catch(() => exportState(stackRef, scaled(20)));
   // The readers report the failure.
   state.catch(() => {});
-  return { ...stackRef, state };
+  return { ...stackRef, state, decrypted };
 }
 
 /** Reads a stack output with its secrets decrypted. @throws UsageError when the stack or the output cannot be read */

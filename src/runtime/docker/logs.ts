@@ -1,7 +1,6 @@
-import { request } from "node:http";
 import type { Duplex } from "node:stream";
 import { ByteQueue } from "../bytes.js";
-import { bodyChunks, readBody, responseTo } from "../exchange.js";
+import { bodyChunks, httpRequest, readBody, responseTo } from "../exchange.js";
 import { limits, noLimit } from "../limits.js";
 import { Lines } from "../lines.js";
 import { type Connection, onAbort } from "../ssh/index.js";
@@ -76,7 +75,7 @@ async function* readLogLines(socket: Duplex, path: string, mode: "read" | "follo
   let left: number = mode === "follow" ? noLimit : limits.logBytes;
   try {
     const response = await responseTo(
-      request({ path, headers: { Host: "docker" }, createConnection: () => socket }).end(),
+      httpRequest({ path, headers: { Host: "docker" }, createConnection: () => socket }).end(),
     );
     if (response.statusCode !== 200)
       throw new Error(errorMessageOf(response.statusCode, await readBody(response)));

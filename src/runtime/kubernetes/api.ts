@@ -1,7 +1,8 @@
-import { type IncomingMessage, request as plainRequest } from "node:http";
+import type { IncomingMessage } from "node:http";
 import { type Agent, type RequestOptions, request } from "node:https";
 import { text } from "node:stream/consumers";
 import type { KubeConfig } from "@kubernetes/client-node";
+import { httpRequest } from "../exchange.js";
 import { limits } from "../limits.js";
 import type { ClusterTarget } from "../pod.js";
 import { sleep } from "../poll.js";
@@ -152,7 +153,7 @@ export class Api {
         this.#pool = { agent: Object.assign(options.agent as Agent, { keepAlive: true }), certificate };
       const { agent } = this.#pool;
       const response = await new Promise<IncomingMessage>((resolve, reject) => {
-        (url.startsWith("http:") ? plainRequest : request)(url, { ...options, agent }, resolve)
+        (url.startsWith("http:") ? httpRequest : request)(url, { ...options, agent }, resolve)
           .on("error", reject)
           .end(body);
       });

@@ -1,3 +1,4 @@
+import { Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import type { Client, ConnectConfig, ParsedKey } from "ssh2";
 import { limits, slowRemedy } from "../limits.js";
@@ -12,6 +13,8 @@ export interface ConnectOptions {
   readonly credentials?: SshCredentials;
   /** Time for TCP, handshake and login together. Default: `limits.dialSeconds`. */
   readonly timeoutSeconds?: number;
+  /** Time for TCP alone, after the name is resolved. Default: no limit of its own. */
+  readonly connectSeconds?: number;
   /** An open stream to the server's SSH port (through a jump host), used instead of a new TCP connection. */
   readonly sock?: Duplex;
   readonly signal?: AbortSignal;
@@ -33,12 +36,13 @@ export async function connect(target: SshTarget, options: ConnectOptions = {}): 
   const { default: ssh2 } = await import("ssh2");
   const client = new ssh2.Client();
   const proxy = target.proxyCommand === undefined ? undefined : startProxy(target, target.proxyCommand);
-  const sock = options.sock ?? proxy?.stream;
+  const tunnel = options.sock ?? proxy?.stream;
+  const sock = tunnel ?? openSocket(target, options.connectSeconds);
   let observed: Buffer | undefined;
   // Behind a proxy command or a jump host, only a host key proves that the server itself was reached.
   let accepted = false;
   client.once("connect", () => {
-    accepted = sock === undefined;
+    accepted = tunnel === undefined;
   });
   let unwatch = () => {};
   const attempt = new Promise<void>((resolve, reject) => {
@@ -50,7 +54,7 @@ export async function connect(target: SshTarget, options: ConnectOptions = {}): 
     client.connect({
       ...keepalive,
       ...login,
-      ...(sock === undefined ? { host: target.host, port: target.port } : { sock }),
+      sock,
       username: target.user,
       // Otherwise ssh2 guesses from the server's version whether it forwards Unix sockets.
       strictVendor: false,
@@ -67,7 +71,7 @@ export async function connect(target: SshTarget, options: ConnectOptions = {}): 
   } catch (error) {
     const proxyFailure = proxy?.failure();
     client.destroy();
-    proxy?.stream.destroy();
+    sock.destroy();
     if (options.signal?.aborted)
       throw new SshError("aborted", `${describeTarget(target)}: connecting was cancelled`);
     if (observed !== undefined && !observed.equals(expected.blob))
@@ -83,6 +87,17 @@ export async function connect(target: SshTarget, options: ConnectOptions = {}): 
   // Without this every small request waits for the peer's delayed ACK (45 ms instead of 2 ms).
   client.setNoDelay(true);
   return client;
+}
+
+function openSocket({ host, port }: SshTarget, seconds: number | undefined): Socket {
+  const socket = new Socket();
+  const fail = () => {
+    if (socket.connecting) socket.destroy(Object.assign(new Error("timed out"), { code: "ETIMEDOUT" }));
+  };
+  // A busy event loop runs its timers before it sees the connection.
+  if (seconds !== undefined)
+    socket.once("connectionAttempt", () => setTimeout(() => setImmediate(fail), seconds * 1000).unref());
+  return socket.connect({ host, port });
 }
 
 async function loginMethods(target: SshTarget, credentials: SshCredentials): Promise<ConnectConfig> {
@@ -268,7 +283,7 @@ export function explain(
   if (/^(ECONNREFUSED|EHOSTUNREACH|ENETUNREACH|ETIMEDOUT)$/.test(String(code)))
     return because(
       "unreachable",
-      `cannot be reached (${code}). Check that the server is running, sshd listens on port ${target.port}, and the address is correct`,
+      `cannot be reached (${code}). Check that the server is running, sshd listens on port ${target.port}, the address is correct, and no firewall drops the packets`,
     );
   return because(
     "handshake",

@@ -15,6 +15,9 @@ import type { ExecOptions, ExecResult } from "./types.js";
 /** Maximum concurrent commands per connection. sshd allows 10 sessions (MaxSessions) and frees each after a delay. */
 const execChannels = 8;
 
+/** How long all sessions may be in use without one that ends, before the connection counts as blocked. */
+const blockedMs = 3000;
+
 /** Sessions reserved for killing commands. */
 const killChannels = 2;
 
@@ -75,10 +78,15 @@ export class SshConnection {
     }
   }
 
-  connectTcp(host: string, port: number): Promise<Duplex> {
-    return this.#channel(`a TCP connection to ${host}:${port}`, "AllowTcpForwarding", (done) =>
-      this.#client.forwardOut("127.0.0.1", 0, host, port, done),
-    );
+  /** Whether long commands occupy all sessions, so that another one would have to wait for them. */
+  get isBlocked(): boolean {
+    return this.#slots.exhaustedMs > blockedMs;
+  }
+
+  /** @param seconds the timeout. Default: `limits.openSeconds` */
+  connectTcp(host: string, port: number, seconds?: number): Promise<Duplex> {
+    const open: Open = (done) => this.#client.forwardOut("127.0.0.1", 0, host, port, done);
+    return this.#channel(`a TCP connection to ${host}:${port}`, "AllowTcpForwarding", open, seconds);
   }
 
   connectUnix(path: string): Promise<Duplex> {
@@ -183,13 +191,17 @@ export class SshConnection {
     }
   }
 
-  async #channel(what: string, option: string, open: Open): Promise<Duplex> {
+  async #channel(
+    what: string,
+    option: string,
+    open: Open,
+    seconds: number = limits.openSeconds,
+  ): Promise<Duplex> {
     let late = () => {};
     const silence = new Promise<never>((_, reject) => {
-      late = () =>
-        reject(this.#timeoutError(`cannot open ${what}: no response within ${limits.openSeconds} s`));
+      late = () => reject(this.#timeoutError(`cannot open ${what}: no response within ${seconds} s`));
     });
-    const timer = setTimeout(late, limits.openSeconds * 1000);
+    const timer = setTimeout(late, seconds * 1000);
     const opening = this.#openWith(open, (channel) => new ChannelStream(channel));
     try {
       return await Promise.race([opening, silence]);
@@ -265,15 +277,22 @@ export class SshConnection {
 class Semaphore {
   #free: number;
   readonly #waiting: (() => void)[] = [];
+  #takenAtMs = 0;
 
   constructor(count: number) {
     this.#free = count;
+  }
+
+  /** The time since the last slot was taken, or 0 while one is free. */
+  get exhaustedMs(): number {
+    return this.#free > 0 ? 0 : Date.now() - this.#takenAtMs;
   }
 
   /** Waits for a slot. Call the returned function to release it. */
   async take(): Promise<() => void> {
     if (this.#free > 0) this.#free -= 1;
     else await new Promise<void>((resolve) => this.#waiting.push(resolve));
+    this.#takenAtMs = Date.now();
     let given = false;
     return () => {
       if (given) return;

@@ -77,10 +77,12 @@ async function dialShared(
 }
 
 const inDockerGroup = new WeakSet<SshConnection>();
+const used = new WeakSet<SshConnection>();
 
 /** Checks whether the user was added to the docker group after this login, as the preparation of a new server does. */
 async function predatesDockerGroup(login: SshConnection): Promise<boolean> {
-  if (inDockerGroup.has(login)) return false;
+  // A new login has the user's current groups.
+  if (inDockerGroup.has(login) || (!used.has(login) && used.add(login))) return false;
   // The caller's own command reports a server that runs none.
   const printed = await login
     .exec('id -nG; id -nG "$(id -un)"', { timeoutSeconds: limits.openSeconds })

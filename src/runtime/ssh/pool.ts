@@ -17,9 +17,24 @@ export interface DialPolicy {
   readonly attempts?: number;
   /** Timeout of one attempt. Default: `limits.dialSeconds`. */
   readonly perDialSeconds?: number;
-  /** No new attempt starts after this time. Default 60 s. */
+  /** Timeout of the TCP connection alone, which a running server accepts even under load. Default: that of the attempt. */
+  readonly connectSeconds?: number;
+  /** No new attempt starts after this time, unless the server has rejected the last one. Default 60 s. */
   readonly deadlineSeconds?: number;
+  /** Set if a failure is taken for the loss of the server. No pool then shortens the retries. */
+  readonly isDecisive?: true;
 }
+
+/**
+ * The retry policy while an operator waits. A server that is off costs 5 s, in which TCP sends three packets. Only a
+ * quick failure is retried, such as that of a server that rejects concurrent logins.
+ */
+export const interactiveDialPolicy: DialPolicy = {
+  attempts: 3,
+  connectSeconds: 5,
+  perDialSeconds: 15,
+  deadlineSeconds: 2,
+};
 
 /** The retry policy and credentials for one connection. */
 export interface ConnectionOptions extends DialPolicy {
@@ -65,6 +80,8 @@ export class SshPool {
     const known = this.#connections.get(key);
     if (known !== undefined) {
       const connection = await known;
+      // Long jobs must not keep a lease's renewal from running.
+      if (connection.isBlocked) this.retire(connection);
       if (connection.open && !this.#retired.has(connection)) return connection;
       if (this.#connections.get(key) === known) this.#connections.delete(key);
       return this.#attempt(target, options);
@@ -105,7 +122,9 @@ export class SshPool {
         return await unlessAborted(signal, this.#attempt(target, shared));
       } catch (error) {
         if (signal?.aborted) throw cancelled();
-        const last = (attempts >= 0 && attempt >= attempts) || Date.now() + waitMs > deadline;
+        const isRejected = attempts >= 0 && error instanceof SshError && error.failure === "handshake";
+        const last =
+          (attempts >= 0 && attempt >= attempts) || (!isRejected && Date.now() + waitMs > deadline);
         if (!isRetryable(error) || last) {
           if (attempt > 1 && error instanceof SshError)
             throw new SshError(error.failure, `${error.message} (tried ${attempt} times)`, { cause: error });
@@ -118,7 +137,8 @@ export class SshPool {
 
   async #through(jump: SshTarget, target: SshTarget, options: ConnectionOptions): Promise<Duplex> {
     const connection = await this.connection(jump, jumpOptions(options));
-    return connection.connectTcp(target.host, target.port).catch((cause: unknown) => {
+    const seconds = options.connectSeconds && scaled(options.connectSeconds);
+    return connection.connectTcp(target.host, target.port, seconds).catch((cause: unknown) => {
       if (!(cause instanceof SshError) || !["channel", "prohibited", "timeout"].includes(cause.failure))
         throw cause;
       // A failed forward on the jump host means that the target is unreachable.
@@ -134,6 +154,7 @@ export class SshPool {
       signal: this.#stop.signal,
       ...(options.credentials === undefined ? {} : { credentials: options.credentials }),
       ...(options.perDialSeconds === undefined ? {} : { timeoutSeconds: scaled(options.perDialSeconds) }),
+      ...(options.connectSeconds === undefined ? {} : { connectSeconds: scaled(options.connectSeconds) }),
       ...(sock === undefined ? {} : { sock }),
     });
     return new SshConnection(client, describeTarget(target), closed);

@@ -128,7 +128,6 @@ export class FakeStack {
       );
       return "";
     });
-    vi.spyOn(ConnectionPool.prototype, "excludeUnreachable").mockResolvedValue();
     vi.spyOn(privateData, "readGaps").mockImplementation(
       async (_, peer) => this.gaps.get(shortName(peer)) ?? [],
     );
