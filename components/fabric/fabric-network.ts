@@ -157,7 +157,11 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
     const orderers = this.#orderers(deployment, rotation);
     const ordering = this.#orderingService(orderers, target);
     const rollout = peerRollout(this.#of(organizations), deployment, this.#databases);
-    const after = orderers ? [this.#crls.afterOrderers(orderers.healthGate, target)] : [];
+    // The peers of a new network have no channel, so they need no orderer and no revocation.
+    const after =
+      orderers && this.#previous.networkId !== undefined
+        ? [this.#crls.afterOrderers(orderers.healthGate, target)]
+        : [];
     const peers = this.#of(organizations)
       .filter(({ planned }) => planned.peers.length > 0)
       .map((one) => new Peers(one, deployment, { after, rollout }));

@@ -100,9 +100,17 @@ describe("a container", () => {
   test.each([
     { phase: "kafka-ready", after: "zookeeper-healthy" },
     { phase: "orderers-ready", after: "kafka-healthy" },
-    { phase: "peers-Org5-ready", after: "orderers-healthy" },
   ])("$phase waits for $after", ({ phase, after }) => {
     expect(named(phase).dependsOn).toContain(after);
+  });
+
+  test("of a chaincode is committed before the channel gets the stack file's batch timeout", () => {
+    expect(named("mychannel-smoke").beforeCreate).toEqual(["current-state", "mychannel-set-up-end"]);
+    expect(named("mychannel-smoke").dependsOn).toContain("mychannel-mycc-commit");
+  });
+
+  test("of a new network's peer does not wait for the orderers", () => {
+    expect(named("peers-Org5-ready").dependsOn).not.toContain("orderers-healthy");
   });
 
   test.each([

@@ -1,4 +1,6 @@
-import { beforeAll, expect, test } from "vitest";
+import { beforeAll, expect, test, vi } from "vitest";
+import * as previousState from "../../components/previous-state.js";
+import { storedStatus } from "../../src/state/testing.js";
 import { planNetwork } from "../../src/topology/plan/plan.js";
 import { settingsOf } from "../../src/topology/testing/stack.js";
 import { isComponent, type Registration, runProgram } from "./program.js";
@@ -8,6 +10,11 @@ const stack = couchdbStack();
 const plan = planNetwork(settingsOf(stack), { stack: "test" });
 let all: Registration[] = [];
 beforeAll(async () => {
+  // The peers of a new network do not wait for the orderers.
+  const id = { urn: "urn:pulumi:test::consortium::x::fabric-id", type: "random:index/randomId:RandomId" };
+  vi.spyOn(previousState, "readPreviousStatus").mockResolvedValue(
+    storedStatus([{ ...id, outputs: { hex: "3f9a" } }]),
+  );
   all = await runProgram("test", stack);
 }, 120_000);
 

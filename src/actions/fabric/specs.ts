@@ -9,6 +9,7 @@ import type {
   Identity,
   SigningIdentity,
 } from "../../protocols/fabric/blocks/index.js";
+import type { Anchor } from "../../protocols/fabric/blocks/read.js";
 import type { WrittenDefinition } from "../../protocols/fabric/definition.js";
 import type { PrivateKey } from "../../protocols/fabric/pki/private-key.js";
 import type { HostOrPod } from "../../runtime/pod.js";
@@ -93,6 +94,8 @@ export interface VersionsSpec {
 /** `fabric:GenesisBlock`: creates the genesis block offline, without secrets. Result `{ block, hash }`, the block in base64. */
 export interface GenesisSpec {
   readonly genesis: Genesis;
+  /** The anchor peers of an application channel, by MSP ID. Default: none. */
+  readonly anchors?: Readonly<Record<string, readonly Anchor[]>>;
 }
 
 /** `fabric:FetchedGenesisBlock`: fetches a channel's genesis block, or creates it if the channel is new. Result as for `genesis`. */
