@@ -1,37 +1,29 @@
 /** Compares the operations on the demo with another checkout and with the floor, and values of `--parallel`. */
 
-import { statSync, watch } from "node:fs";
-import { appendFile, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { parse, stringify } from "yaml";
 import { selecting } from "../../src/cli/testing.js";
-import { loadPlan } from "../../src/operations/stack/stack-ref.js";
-import { cachePath, root } from "../../src/runtime/checkout.js";
+import { root } from "../../src/runtime/checkout.js";
 import { inParallel } from "../../src/runtime/in-parallel.js";
 import { run } from "../../src/runtime/process.js";
 import { generatedNetwork } from "../../test/support/simulated/network.js";
 import type * as simulated from "../../test/support/simulated/stack.js";
-import { up as labUp } from "../lab/hosts.js";
-import type { Inventory } from "../lab/inventory.js";
 import { currentLab } from "../lab/lab.js";
 import { hostNames } from "../lab/names.js";
 import { compare, type Figures, timesOf } from "./comparison.js";
-import { loadImages, removeHosts } from "./environment.js";
+import { removeHosts } from "./environment.js";
 import { createFloorProject } from "./floor.js";
-import { delayProxy } from "./latency.js";
-import { sshUsageDelta, timed } from "./measure.js";
-import { createProject, type Project } from "./project.js";
+import { sshUsageDelta } from "./measure.js";
+import {
+  checkoutsWith,
+  createNetworkProject,
+  type Deployment,
+  measureFirstUp,
+  measurePeerChange,
+  up,
+} from "./network-project.js";
+import type { Project } from "./project.js";
 import { networkSize } from "./scale.js";
-import { countSsh, sshUse } from "./ssh-use.js";
-
-/** A deployment to measure. */
-interface Deployment {
-  readonly file: string;
-  readonly servers: number;
-  readonly images: "delivered" | "preloaded";
-  /** Added to the operator's SSH connections. */
-  readonly roundTripMs?: number;
-}
+import { sshUse } from "./ssh-use.js";
 
 const demo: Deployment = { file: "Pulumi.dev.yaml", servers: 4, images: "delivered" };
 const distant: Deployment = {
@@ -41,17 +33,12 @@ const distant: Deployment = {
   roundTripMs: 80,
 };
 
-const up = ["up", "--yes", "--skip-preview"];
 const destroy = ["destroy", "--yes", "--skip-preview"];
 const withoutCheckpoints = { PULUMI_SKIP_CHECKPOINTS: "true" };
 
 /** Returns the report. @param baseline another checkout, after `npm ci` and `npm run setup` */
 export async function benchDemo(runs: number, baseline: string | undefined): Promise<string> {
-  const checkouts = [{ title: "this revision", path: root }];
-  if (baseline) {
-    const commit = await run(["git", "rev-parse", "--short", "HEAD"], { cwd: baseline });
-    checkouts.push({ title: commit.trim(), path: baseline });
-  }
+  const checkouts = await checkoutsWith(baseline);
   let resources: number | undefined;
   const revisions = checkouts.map(({ title, path }) => ({
     title,
@@ -91,7 +78,7 @@ export async function benchParallel(runs: number): Promise<string> {
 
 async function measureDemo(checkout: string): Promise<Figures> {
   const project = await createNetworkProject(checkout, demo);
-  const { pulumi, file, env } = project;
+  const { file, env } = project;
   const readSshUse = () => inParallel(4, hostNames(demo.servers), (host) => sshUse(currentLab(), host));
   const before = await readSshUse();
   const deployed = {
@@ -102,13 +89,9 @@ async function measureDemo(checkout: string): Promise<Figures> {
       run([join(checkout, "consortium"), "status", ...selecting(file)], { cwd: checkout, env }),
     )),
   };
-  const changed = parse(await readFile(file, "utf8"));
-  const { peers } = changed.config["consortium:fabric"].organizations.Org1;
-  peers.peer0 = { server: peers.peer0, logLevel: "debug" };
-  await writeFile(file, stringify(changed));
   return {
     ...deployed,
-    ...(await timesOf("one peer's change", () => pulumi(up))),
+    ...(await measurePeerChange(project)),
     ...(await measureDestroy(project)),
   };
 }
@@ -119,22 +102,6 @@ async function measureFloor(resources: number): Promise<Figures> {
     ...(await measureFirstUp(project)),
     ...(await measureUnchanged(project)),
     ...(await measureDestroy(project)),
-  };
-}
-
-async function measureFirstUp({ pulumi, stacks }: Project): Promise<Figures> {
-  // For each checkpoint, the backend copies the file to a backup, and renames the new state to it.
-  let written = 0;
-  const checkpoints = watch(stacks, (_, file) => {
-    if (file === "bench.json" || file === "bench.json.bak") written += statSync(join(stacks, file)).size;
-  });
-  const { seconds, cpuSeconds, peakMiB } = await timed(() => pulumi(up)).finally(() => checkpoints.close());
-  return {
-    resources: JSON.parse(await pulumi(["stack", "export"])).deployment.resources.length,
-    "first `up`, s": seconds,
-    "first `up`, CPU s": cpuSeconds,
-    "first `up`, peak MiB": peakMiB,
-    "first `up`, MB of state written": written / 1e6,
   };
 }
 
@@ -163,36 +130,4 @@ async function simulate(checkout: string): Promise<() => Promise<Figures>> {
   await stack.configure(generatedNetwork(networkSize(48)));
   await stack.up();
   return () => timesOf("preview", () => stack.pulumi("preview", "--expect-no-changes"));
-}
-
-/** Creates new hosts, and a stack with a checkout's stack file and this checkout's images. */
-async function createNetworkProject(checkout: string, deployment: Deployment): Promise<Project> {
-  const inventory = await createHosts(deployment);
-  const project = await createProject(checkout, "run.mjs", {});
-  const { config } = parse(await readFile(join(checkout, deployment.file), "utf8"));
-  config["consortium:inventory"] = join(project.folder, "inventory.yaml");
-  config["consortium:images"].archives = cachePath("images");
-  await writeFile(config["consortium:inventory"], stringify(inventory));
-  await appendFile(project.file, stringify({ config }));
-  return project;
-}
-
-/** Recreates the hosts. @returns their inventory */
-async function createHosts({ file, servers, images, roundTripMs }: Deployment): Promise<Inventory> {
-  const names = hostNames(servers);
-  await removeHosts(names, () => {});
-  const inventory = {
-    ...(await labUp(currentLab(), { names, disk: undefined, promise: undefined, logProgress: () => {} })),
-  };
-  await inParallel(4, names, (host) => countSsh(currentLab(), host));
-  if (images === "preloaded")
-    await loadImages({
-      plan: await loadPlan({ stack: "bench", label: "bench", file: join(root, file), folder: root }),
-    });
-  if (roundTripMs !== undefined)
-    for (const [name, server] of Object.entries(inventory)) {
-      const proxy = await delayProxy({ host: server.address, port: server.ssh.port }, roundTripMs);
-      inventory[name] = { ...server, ssh: { ...server.ssh, ...proxy } };
-    }
-  return inventory;
 }

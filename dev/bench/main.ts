@@ -12,6 +12,7 @@ import { currentCommit } from "../../test/faults/commit.js";
 import { currentLab } from "../lab/lab.js";
 import { ensureProgramsBundle } from "../scripts/setup/programs-bundle.js";
 import { benchBackup } from "./backup.js";
+import { benchCommands } from "./commands.js";
 import { consortium, destroy } from "./consortium.js";
 import { ansible, pyinfra, recipe, shell } from "./contenders.js";
 import { benchDemo, benchParallel } from "./demo.js";
@@ -213,6 +214,20 @@ program
     record("demo", "The demo, the floor and 48 servers", async () => {
       await rejectOtherStacks([4]);
       return benchDemo(runs, baseline);
+    }),
+  );
+
+program
+  .command("commands")
+  .description("time the commands on six servers, also with a round trip of 80 ms and with a server off")
+  .option("--baseline <checkout>", "compare with this checkout, after npm ci and npm run setup", (path) =>
+    resolve(path),
+  )
+  .option("--runs <number>", "number of runs", parseRuns, 3)
+  .action(({ runs, baseline }: { runs: number; baseline?: string }) =>
+    record("commands", "Commands on six servers", async () => {
+      await rejectOtherStacks([6]);
+      return benchCommands(runs, baseline);
     }),
   );
 
