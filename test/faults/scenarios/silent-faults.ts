@@ -79,17 +79,18 @@ async function blockOrderers(stage: ScenarioContext, when: string): Promise<void
   }
 }
 
-/** As on a link with a wrong MTU. */
+/** As on a link with a wrong MTU. `check` sends large packets only to ports that listen, so it needs both directions to fail. */
 async function dropLargePackets(stage: ScenarioContext, when: string): Promise<void> {
   const { testEnv, findings } = stage;
-  const rule = `INPUT --source ${await addressOf(stage, "s1")} --match length --length 1451:65535 --jump DROP`;
-  await onHost("s2", `iptables --insert ${rule}`);
-  try {
-    await expectTruth(stage, `the peers get no large packets, ${when}`, "orderer-unreachable");
-    findings.expectOutput((await testEnv.stack.tryConsortium("check")).stdout, "loses large packets");
-  } finally {
-    await onHost("s2", `iptables --delete ${rule}`);
-  }
+  const change = async (how: "insert" | "delete", from: string, to: string) => {
+    const rule = `INPUT --source ${await addressOf(stage, from)} --match length --length 1451:65535 --jump DROP`;
+    await onHost(to, `iptables --${how} ${rule}`);
+  };
+  await change("insert", "s1", "s2");
+  await expectTruth(stage, `the peers get no large packets, ${when}`, "orderer-unreachable");
+  await change("insert", "s2", "s1");
+  findings.expectOutput((await testEnv.stack.tryConsortium("check")).stdout, "loses large packets");
+  await Promise.all([change("delete", "s1", "s2"), change("delete", "s2", "s1")]);
 }
 
 export const peersApart: Scenario = {
