@@ -11,6 +11,7 @@ test("only late servers are named, when one is added and then every 15 s", async
     () =>
       Promise.all([
         waitingFor("s1", sleep(1000)),
+        waitingFor("s4", sleep(5000), 4),
         waitingFor("s2", sleep(30_000)),
         sleep(3000).then(() => waitingFor("s3", sleep(5000))),
       ]),

@@ -7,9 +7,12 @@ const lateAfterMs = 2000;
 
 const pending = new Set<{ readonly server: string; readonly sinceMs: number }>();
 
-/** Records that the command waits for a server, until `work` settles. */
-export function waitingFor<T>(server: string, work: Promise<T>): Promise<T> {
-  const entry = { server, sinceMs: Date.now() };
+/**
+ * Records that the command waits for a server, until `work` settles.
+ * @param othersSeconds how long the server may itself wait for others. Default 0
+ */
+export function waitingFor<T>(server: string, work: Promise<T>, othersSeconds = 0): Promise<T> {
+  const entry = { server, sinceMs: Date.now() + othersSeconds * 1000 };
   pending.add(entry);
   return work.finally(() => pending.delete(entry));
 }

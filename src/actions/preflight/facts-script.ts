@@ -8,7 +8,7 @@ import { behaviourFacts } from "./check-engine-settings.js";
 import { limitFacts } from "./check-limits.js";
 
 /** Timeout for connecting to another server. */
-const connectTimeoutSeconds = scaled(4);
+export const connectTimeoutSeconds = scaled(4);
 
 /**
  * A command that runs the script from stdin as root if permitted, otherwise as the SSH user. Missing privileges are

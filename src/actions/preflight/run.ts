@@ -16,7 +16,7 @@ import { checkImages, type ImageAccess, type PullLogin } from "./check-images.js
 import { checkLimits } from "./check-limits.js";
 import { checkMachine } from "./check-machine.js";
 import { type ConnectionFacts, type Facts, parseFacts } from "./facts.js";
-import { factsScript, factsShell } from "./facts-script.js";
+import { connectTimeoutSeconds, factsScript, factsShell } from "./facts-script.js";
 import { fail, notChecked, type PreflightReport, type PreflightRow, pass } from "./report.js";
 
 /** Checks servers concurrently, read-only. An unreachable server or a host key mismatch yields a failed row, not an error. */
@@ -25,7 +25,9 @@ export function runPreflights(
   login?: PullLogin,
 ): Promise<PreflightReport[]> {
   const access: ImageAccess = { login, onHub: new Map() };
-  return Promise.all(specs.map((spec) => waitingFor(spec.server.name, checkServer(spec, access))));
+  return Promise.all(
+    specs.map((spec) => waitingFor(spec.server.name, checkServer(spec, access), connectTimeoutSeconds)),
+  );
 }
 
 /** The checks that need a running engine. */
@@ -42,7 +44,7 @@ async function checkServer(spec: PreflightSpec, access: ImageAccess): Promise<Pr
   const server = spec.server.name;
   let connection: Connection;
   try {
-    connection = await dial(spec.server.ssh);
+    connection = await waitingFor(server, dial(spec.server.ssh));
   } catch (error) {
     if (!(error instanceof SshError)) throw error;
     return {
