@@ -32,7 +32,7 @@ test("a missing source is reported, and does not prevent a backup", async () => 
 test("the modules that the program imports are saved, and a missing one is reported", async () => {
   const program = {
     "index.js": 'import "./lib/a.js";',
-    "lib/a.js": 'require("./b"); import("./gone.js");',
+    "lib/a.js": 'require("./b"); import("./gone.js"); const contract = `import "./Token.sol"`;',
     "lib/b.js": "",
   };
   const { copy, saved } = await backUp({ ...minimal.go, ...program });

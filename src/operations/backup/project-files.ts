@@ -1,6 +1,6 @@
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { cp, mkdir, symlink, writeFile } from "node:fs/promises";
-import { dirname, join, relative, resolve } from "node:path";
+import { dirname, extname, join, relative, resolve } from "node:path";
 import { contextRoot, dockerfileName, readBuildContext } from "../../artifacts/images/build-context.js";
 import type { Path } from "../../config/findings.js";
 import type { LoadedSettings } from "../../config/load.js";
@@ -125,7 +125,8 @@ function programModules(entries: readonly string[]) {
     for (const [, specifier = ""] of code.matchAll(relativeImport)) {
       const found = resolveModule(dirname(importer), specifier);
       if (found) files.add(found);
-      else unresolved.push({ specifier, importer });
+      // The pattern also matches inside a string, such as one with another language's source.
+      else if (/^(\.[cm]?[jt]s|\.json)?$/.test(extname(specifier))) unresolved.push({ specifier, importer });
     }
   }
   return { files: [...files].filter((path) => !path.includes("/node_modules/")), unresolved };
