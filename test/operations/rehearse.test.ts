@@ -9,7 +9,7 @@ test("a rehearsal restores and starts a copy of each saved node, touches no node
   const stack = await stackWithBackup();
   expect(await stack.expectSuccess("backup list")).toMatch(/complete +none/);
   await stack.expectSuccess(rehearse);
-  for (const name of ["peer0", "peer1", "orderer0"])
+  for (const name of ["peer0", "peer1", "orderer2"])
     expect(stack.effects.matching(new RegExp(name))).toEqual(
       ["download", "move", "start"].map((step) => `${step} copy of ${name}`),
     );
@@ -23,7 +23,7 @@ test("a rehearsal restores and starts a copy of each saved node, touches no node
 test("a failed rehearsal names each faulty snapshot, and replaces the earlier result", async () => {
   const stack = await stackWithBackup();
   await stack.expectSuccess(rehearse);
-  for (const name of ["peer0", "orderer0"]) stack.storage.junk.add(name);
+  for (const name of ["peer0", "orderer2"]) stack.storage.junk.add(name);
   const { status, output } = await stack.run(rehearse);
   expect(status).toBe(1);
   expect(output).toMatch(/peer0\S*: has no blocks\n.*orderer\d\S*: has no blocks/);

@@ -46,7 +46,7 @@ export const rehearseOperation = operation("backup rehearse", {
     const unchecked: string[] = [];
     for (const snapshot of run.manifest.snapshots.filter(({ imageOf }) => !imageOf)) {
       const names = snapshot.services.map(({ name }) => name);
-      const service = run.plan.services.find(({ name }) => names.includes(name));
+      const [service] = names.flatMap((name) => run.plan.services.filter((one) => one.name === name));
       const rehearsal = rehearsals.find((one) => service && one.covers(service));
       if (service && rehearsal) steps.push({ snapshot, service, rehearsal });
       else unchecked.push(...names);

@@ -115,7 +115,9 @@ export async function saveVolumes(
         .save(args, { signal, timeoutSeconds: stoppedSeconds })
         .finally(() => job.close());
       addedBytes += added;
-      const restored = stage.method === "one member" ? stage.services : [job.service];
+      // The saved member comes first, so that a rehearsal names it.
+      const others = stage.services.filter(({ name }) => name !== job.service.name);
+      const restored = [job.service, ...(stage.method === "one member" ? others : [])];
       // A server cannot escape the check by reporting no ledger.
       const joined = channelsOf(plan).filter(({ nodes }) =>
         nodes.some(({ name }) => name === job.service.name),
