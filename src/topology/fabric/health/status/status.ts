@@ -112,7 +112,8 @@ const fabricAlarms = {
   "peer-unreachable": {
     cause:
       "a firewall or policy blocks the path between two peers, or it has a wrong MTU; the peer's gateway gets no endorsements from the other",
-    action: "run npx consortium check, and restore connectivity",
+    action:
+      "compare the firewalls of both servers with npx consortium firewall, and their MTU with that of the link between them",
   },
   "state-database": {
     cause: "the peer's CouchDB is down, or its state database is corrupt",
