@@ -1,4 +1,4 @@
-/** The advice for an update that has not ended, and for a server that has moved or never booted. */
+/** The advice for an update that has not ended, a server that has moved or never booted, and a paused container. */
 
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
@@ -152,4 +152,15 @@ test("a new SSH address needs an update without a refresh, also before a rebuild
   expect(findings).toContainEqual({ level: "warn", subject: "p2", message: expect.stringContaining(remedy) });
   expect(next).toEqual(["pulumi up --stack dev"]);
   await stack.expectRefusal("recover node peer0.org1.example.com --with-data", remedy);
+});
+
+test("a paused container is restarted, because a start skips it", async () => {
+  const stack = new FakeStack();
+  deploy(stack);
+  stack.nodes.get("orderer0").status = "paused";
+  const { next, services } = await realStatus(stack);
+  expect(next).toEqual(["npx consortium service restart orderer0.example.com --stack dev"]);
+  expect(services).toContainEqual(expect.objectContaining({ message: "its container is paused" }));
+  await stack.expectSuccess("service restart orderer0.example.com");
+  expect((await realStatus(stack)).next).toEqual([]);
 });

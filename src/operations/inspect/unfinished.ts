@@ -152,6 +152,10 @@ export async function recommendedCommands(
   const stopped = [...new Set([...having("stopped"), ...paused.map(({ name }) => name)])].filter(
     (name) => !revoked.includes(name) && losses.every(({ lost }) => !lost.includes(name)),
   );
+  // `service start` skips a container that Docker has paused.
+  const suspended = services
+    .filter((one) => one.state === "paused" && !revoked.includes(one.service))
+    .map(({ service }) => service);
   const missing = having("create-failed", "volume-emptied");
   const replaced = await afterReplacement(stackRef, state ? statusIn(state) : emptyStatus);
   const recoveries = network ? losses.flatMap((loss) => quorumRecovery(loss, report, missing)) : [];
@@ -187,6 +191,7 @@ export async function recommendedCommands(
     // `service start` publishes lost revocations too, and an update does not start stopped nodes.
     ...on([isAccepting && stopped.length === 0 && "pulumi up"]),
     ...on([
+      suspended.length > 0 && `npx consortium service restart ${suspended.join(" ")}`,
       !rebuilt && start(stopped),
       ...rebuilds,
       missing.length > 0 && "pulumi up --refresh",

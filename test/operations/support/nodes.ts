@@ -13,7 +13,7 @@ import { type Effects, shortName } from "./effects.js";
 
 /** A container, and the ledgers of the node in it. */
 interface FakeNode {
-  status: "running" | "exited" | "absent";
+  status: "running" | "paused" | "exited" | "absent";
   heights: Record<string, number>;
   /** Whether it fails its probes although it runs. */
   isBroken: boolean;

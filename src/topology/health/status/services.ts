@@ -55,6 +55,8 @@ function evaluateService(
     return { level: "bad", message: container.obstacle.message, alarm: container.obstacle.kind };
   if (container.status === "waiting")
     return { level: "bad", message: "its pod is starting or terminating", alarm: "unhealthy" };
+  if (container.status === "paused")
+    return { level: "bad", message: "its container is paused", alarm: "unhealthy" };
   if (container.status !== "running") {
     const why = container.outOfMemory ? " (its memory limit was reached)" : "";
     const problem = container.startProblem;
