@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { connectedPorts, diagnoseCrash } from "./examine-nodes.js";
+import { connectedPorts, diagnoseCrash, diagnoseUnloadedLedger } from "./examine-nodes.js";
 
 test("only the peer process's established connections count, because the host network is shared", () => {
   const socket = (port: string, state: string, inode: number) =>
@@ -34,4 +34,22 @@ test.each([
   { role: "peer", log: "INFO [leveldbhelper] DB is empty\npanic: no MSP", found: [] },
 ])("a crash of the $role with the log $log gives $found", ({ role, log, found }) => {
   expect(diagnoseCrash({ name: "n", role }, log)).toMatchObject(found);
+});
+
+const unloaded = "ERRO [peer] Initialize -> Failed to load ledger mychannel(";
+const corruption = `${unloaded}leveldb/table: corruption on data-block (pos=40101): checksum mismatch`;
+const frame = "github.com/hyperledger/fabric/core/ledger/";
+
+test.each([
+  {
+    given: "a damaged private data store",
+    log: [corruption, `${frame}pvtdatastorage.(*Store).ResetLastUpdatedOldBlocksList`],
+    next: "npx consortium recover node n --with-data",
+  },
+  { given: "another damaged database", log: [corruption, `${frame}kvledger.newKVLedger`], next: rebuild },
+  { given: "another error", log: [`${unloaded}too many open files`], next: undefined },
+  { given: "no error", log: [], next: undefined },
+])("the repair of a running peer with $given is $next", async ({ log, next }) => {
+  const searchLog = async (words: string) => log.filter((line) => line.includes(words)).join("\n");
+  expect((await diagnoseUnloadedLedger("n", { searchLog }))?.next).toBe(next);
 });

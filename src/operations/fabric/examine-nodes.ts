@@ -28,12 +28,20 @@ export async function examineNode(
 const damagedDatabase =
   /(Error opening leveldb: .*corrupt|Could not open current file for detecting last block).*/;
 
+const recoverCommand = (node: string) => `npx consortium recover node ${node} --with-data`;
+
+function rebuildState(subject: string, damage: string): StatusFinding {
+  const next = `npx consortium service restart ${subject} --rebuild-state`;
+  const message = `${damage}. Run ${next}, which keeps its blocks and private data. Only if that fails, run ${recoverCommand(subject)}`;
+  return { level: "bad", subject, message, next };
+}
+
 /** Returns the least destructive repair for a node in a crash loop, if its log shows a known cause. */
 export function diagnoseCrash(
   { name: subject, role }: Pick<PlannedService, "name" | "role">,
   log: string,
 ): StatusFinding[] {
-  const recover = `npx consortium recover node ${subject} --with-data`;
+  const recover = recoverCommand(subject);
   // The log lacks entries that the orderer has acknowledged (etcd, raft/log.go).
   if (/tocommit\(\d+\) is out of range/.test(log))
     return [
@@ -45,11 +53,7 @@ export function diagnoseCrash(
       },
     ];
   const damage = damagedDatabase.exec(log)?.[0].slice(0, 200);
-  if (damage) {
-    const next = `npx consortium service restart ${subject} --rebuild-state`;
-    const message = `${damage}. Run ${next}, which keeps its blocks and private data. Only if that fails, run ${recover}`;
-    return [{ level: "bad", subject, message, next }];
-  }
+  if (damage) return [rebuildState(subject, damage)];
   const message = role === "peer" && /^(panic|Error): .*(leveldb|couchdb).*/im.exec(log)?.[0].slice(0, 200);
   return message ? [{ level: "bad", subject, message, alarm: "state-database" }] : [];
 }
@@ -73,9 +77,26 @@ async function examinePeer(
     .flatMap(({ orderers }) => orderers);
   const known = [...Object.values(ordering.endpoints), ...foreign.map(parseEndpoint)];
   if (code !== 0 || known.some(({ port }) => dialled.includes(port))) return [];
+  const unloaded = await diagnoseUnloadedLedger(subject, service);
+  if (unloaded) return [unloaded];
   return [
     { level: "warn", subject, message: "has no connection to an orderer", alarm: "orderer-unreachable" },
   ];
+}
+
+/** A peer that cannot load a ledger keeps running, and reports its height (Fabric, core/peer/peer.go). */
+export async function diagnoseUnloadedLedger(
+  subject: string,
+  service: Pick<ServiceHandle, "searchLog">,
+): Promise<StatusFinding | undefined> {
+  const logged = await service.searchLog("Failed to load ledger");
+  const damage = /Failed to load ledger .*corrupt.*/.exec(logged)?.[0].slice(0, 200);
+  if (!damage) return undefined;
+  // Only the error's stack trace names the database.
+  if ((await service.searchLog("/core/ledger/pvtdatastorage.")) === "") return rebuildState(subject, damage);
+  const next = recoverCommand(subject);
+  const message = `its private data store is damaged: ${damage}. Run ${next}, which loses the private data that no other peer has`;
+  return { level: "bad", subject, message, next };
 }
 
 /** Returns the remote ports of a process's connections. @param printed its open files, then the socket tables */
