@@ -56,7 +56,7 @@ import { additionsReverted } from "./scenarios/reverted.js";
 import { kafkaRevoked, revoked, revokedDespiteCollections } from "./scenarios/revoked.js";
 import { podsRotated, rotated } from "./scenarios/rotated.js";
 import { signer } from "./scenarios/signer.js";
-import { peersApart, silentFaults, silentMonitored } from "./scenarios/silent-faults.js";
+import { chaincodeHung, peersApart, silentFaults, silentMonitored } from "./scenarios/silent-faults.js";
 import { stateScenarios } from "./scenarios/state-safety.js";
 import { totalLoss } from "./scenarios/total-loss.js";
 import { fabricUpgraded, podsUpgraded } from "./scenarios/upgraded.js";
@@ -85,6 +85,7 @@ export const scenarios: readonly Scenario[] = [
   badDay,
   silentFaults,
   peersApart,
+  chaincodeHung,
   adviceFollowed,
   blockDamaged,
   privateDataRestored,

@@ -38,6 +38,13 @@ test("a stopped peer restarts first, and each peer is discovered before the next
   );
 });
 
+test("a peer is not restarted while the chaincode of another hangs", async () => {
+  const stack = threePeers();
+  stack.nodes.get("c").hasHungChaincode = true;
+  await stack.expectRefusal("service restart a.a.io", "repair first: cc-trade-c.c.io");
+  await stack.expectSuccess("service restart cc-trade-c.c.io --dry-run");
+});
+
 test.each(["service restart a.a.io", "service restart cc-trade-a.a.io"])(
   "%s is refused until the other peer is started",
   async (command) => {

@@ -53,7 +53,7 @@ consortium:gate:Ready:
   peers-Org1-ready: c2d02c57052fbaa8
   peers-Org5-ready: 67ebe9fe333f60e3
 consortium:gate:Service:
-  exporter-ready: be9fd986d6eb9d1c
+  exporter-ready: b9b066f36ce2e718
   mycc-23664-mychannel-bar.org5.example.com-ready: 801692eb373be2c7
   mycc-23664-mychannel-foo27.org5.example.com-ready: 82fa85ecf7030f99
   mycc-23664-mychannel-peer0.org1.example.com-ready: 40af5f536f06f712
@@ -72,7 +72,7 @@ consortium:kubernetes:PodRevision:
   peer0.org1.example.com-pod: 14bec263a89a4737
 kubernetes:apps/v1:Deployment:
   bar-org5-example-com-23664: 41d40a01b00324df
-  exporter: 2fe18ff86ae65c8e
+  exporter: b02082ec890c11b3
   foo27-org5-example-com-23664: ff6cd91145ed0f8a
   peer0-org1-example-com-23664: c5c106a3669857a8
 kubernetes:apps/v1:StatefulSet:
@@ -94,7 +94,7 @@ kubernetes:core/v1:PersistentVolumeClaim:
 kubernetes:core/v1:Secret:
   bar-org5-example-com: 453e6ac3877f8076
   consortium-operations: 28914a8e376cdd81
-  exporter: 5724543607c01af1
+  exporter: 0416af65740687e5
   foo27-org5-example-com: 86387f43848e54cf
   orderer0-example-com: c91564b8679d390a
   orderer1-example-com: fd59acff0aa6c4db

@@ -15,6 +15,7 @@ import type { Channel } from "../../topology/plan/model/channel.js";
 import type { Action } from "../action.js";
 import { createUpLease, withLease } from "../records/lease.js";
 import type { GateQuorum, WatchedQuorum } from "../specs.js";
+import { hungContracts } from "./hung-contracts.js";
 import { observe, observeWithDisks } from "./observe.js";
 import { confirmationMs } from "./observe-members.js";
 import { observePaths } from "./observe-paths.js";
@@ -63,19 +64,17 @@ export async function observeOutages(
       outagesOfStopping(watched.channels, stopping, { ...observed, repaired }).some(isAvoidable)
     );
   };
-  const [observed, paths] = await Promise.all([
+  const nodes = watched.quorums.flatMap(({ members }) => members);
+  const [observed, paths, faults] = await Promise.all([
     poll(
       { pauseMs: 1000 },
       () => observeChannels(watched, runtime, observeWithDisks),
       (found, elapsedMs) => elapsedMs > confirmationMs || !isUnconfirmed(found),
     ),
-    observePaths(
-      watched.channels,
-      watched.quorums.flatMap(({ members }) => members),
-      runtime,
-    ),
+    observePaths(watched.channels, nodes, runtime),
+    hungContracts(watched.channels, nodes, runtime),
   ]);
-  return outagesOfStopping(watched.channels, stopping, { ...observed, ...paths });
+  return outagesOfStopping(watched.channels, stopping, { ...observed, ...paths, faults });
 }
 
 /** Long enough for a container that the same update creates, and for gossip to reconnect, which it tries every 25 s. */

@@ -135,6 +135,28 @@ export const peersApart: Scenario = {
   },
 };
 
+export const chaincodeHung: Scenario = {
+  name: "chaincode-hung",
+  title: "the process of one of two chaincode servers is suspended, while its container keeps running",
+  holds: "the peer with the other server is not restarted until the hung one is",
+  starts: "nothing",
+  testEnv: "small",
+  async run({ testEnv, findings }) {
+    const { stack } = testEnv;
+    const hung = "mycc-mychannel-bar.org5.example.com";
+    await testEnv.up();
+    const { server, container } = await testEnv.service(hung);
+    await onHost(server, `kill -STOP $(docker top ${container} -o pid | tail -n +2)`);
+    const restart = ["service", "restart", "peer0.org1.example.com", "--yes"];
+    const { code, stdout, stderr } = await stack.tryConsortium(...restart);
+    findings.expect(code === 1, `the restart has exit status ${code}`);
+    findings.expectOutput(stdout + stderr, `repair first: ${hung}`);
+    await stack.consortium("service", "restart", hung, "--yes");
+    await stack.consortium(...restart);
+    await testEnv.waitUntilHealthy();
+  },
+};
+
 export const silentFaults: Scenario = {
   name: "silent-faults",
   title:

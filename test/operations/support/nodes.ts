@@ -18,6 +18,7 @@ interface FakeNode {
   /** Whether it fails its probes although it runs. */
   isBroken: boolean;
   isUnreachable?: true;
+  hasHungChaincode?: boolean;
   /** Further fields of its probe's result. */
   faults?: Pick<MemberProbeResult, "expired" | "validFrom">;
   writeFailure?: string;
@@ -79,7 +80,7 @@ export class FakeNodes {
         node.status = action === "stop" ? "exited" : "running";
       },
       remove: async () => effects.record(`remove ${name}`),
-      dial: async () => new PassThrough(),
+      dial: async () => new PassThrough(node.hasHungChaincode ? { transform() {} } : {}),
       dialExternal: () => Promise.reject(new Error("no route to host")),
       run: async () => ({ code: 0, stdout: "", stderr: "" }),
       auxiliaryContainers: async () => [],

@@ -1,5 +1,6 @@
 /** Derives from a channel's policies which peers its applications need. */
 
+import { isIP } from "node:net";
 import {
   parseImplicitMeta,
   parseSignaturePolicy,
@@ -137,6 +138,7 @@ function channelOf(
     const contract = {
       name: definition.name,
       services: Object.fromEntries((own?.services ?? []).map((one) => [serviceOf.get(one)?.belongsTo, one])),
+      addresses: Object.fromEntries((own?.services ?? []).flatMap((one) => addressEntry(serviceOf.get(one)))),
       namesakes: namesakes.flatMap((one) =>
         one.channel === name || one.packageId === own?.packageId ? [] : one.packageId,
       ),
@@ -169,6 +171,12 @@ function channelOf(
       sufficientSigners([policy], [...nodes, ...external]),
     ),
   };
+}
+
+/** Returns a chaincode server's address by its peer. On a cluster it has a name, which a peer's handle cannot dial. */
+function addressEntry(service: PlannedService | undefined) {
+  const { address: host = "", port = 0 } = service?.ports[0] ?? {};
+  return service?.belongsTo && isIP(host) ? [[service.belongsTo, { host, port }] as const] : [];
 }
 
 /** Returns the endpoints of the orderers, of which a peer must reach one. */

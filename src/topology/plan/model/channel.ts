@@ -40,6 +40,8 @@ export interface Contract {
   readonly name: string;
   /** The service that runs it, by node. */
   readonly services: Readonly<Record<string, string>>;
+  /** Where each node's server reaches that service over gRPC without TLS, by node. Empty on a cluster. */
+  readonly addresses?: Readonly<Record<string, { readonly host: string; readonly port: number }>>;
   /** The package IDs of the contracts that have the same name in other channels. */
   readonly namesakes: readonly string[];
 }
