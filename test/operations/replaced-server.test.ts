@@ -145,7 +145,8 @@ test("after recover server, status names the rebuild although the new machine ca
 });
 
 describe("a server that had an orderer and the only peer of an organisation", () => {
-  const [orderer, peer] = ["orderer2.example.com", "peer0.org1.example.com"];
+  const orderer = "orderer2.example.com";
+  const peer = "peer0.org1.example.com";
   const rebuild = "recover node server:o3";
   const emptyStart = "--accept empty-start:peers-Org1";
 

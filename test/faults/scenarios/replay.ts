@@ -151,7 +151,8 @@ export const partnerReplays: Scenario = {
   testEnv: "partners",
   async run(stage) {
     const { findings } = stage;
-    const [bank, insurer] = [await createOwner("bank"), await createOwner("insurer")];
+    const bank = await createOwner("bank");
+    const insurer = await createOwner("insurer");
     await Promise.all([bank.up(), insurer.up()]);
     await admitInsurer({ bank, insurer, findings });
     const stolen = await mergedOperations([bank, insurer]);

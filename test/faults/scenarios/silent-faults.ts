@@ -218,7 +218,8 @@ export const silentMonitored: Scenario = {
   async run(stage) {
     const { testEnv, findings } = stage;
     const { stack } = testEnv;
-    const [bar, account] = ["bar.org5.example.com", "LOST_ACCOUNT"];
+    const bar = "bar.org5.example.com";
+    const account = "LOST_ACCOUNT";
     const invoke = (...args: string[]) =>
       stack.consortium("chaincode", "invoke", "mycc", ...args, "--org=Org1", "--endorsers=Org1");
     await deploy(stage);

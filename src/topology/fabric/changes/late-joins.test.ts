@@ -2,7 +2,8 @@ import { expect, test } from "vitest";
 import { statusIn } from "../../../state/status.js";
 import { peersToJoin, restartWarnings } from "./late-joins.js";
 
-const [first, second] = ["2026-05-05T00:00:00.000Z", "2026-06-06T00:00:00.000Z"];
+const first = "2026-05-05T00:00:00.000Z";
+const second = "2026-06-06T00:00:00.000Z";
 
 function statusWith(name: string, result: object) {
   const applied = JSON.stringify({

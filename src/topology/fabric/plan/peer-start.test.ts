@@ -33,11 +33,13 @@ esac`;
 
 const ledger = "ledgersData/chains/chains/trade";
 const channel = ".consortium-channels/trade";
-const [closed, open] = ["127.255.0.1:7051\n", "10.0.0.1:7051\n"];
+const closed = "127.255.0.1:7051\n";
+const open = "10.0.0.1:7051\n";
 
 const crl = (signature: string) =>
   `\x12\xff-----BEGIN X509 CRL-----\nMIIB\n${signature}\nAg==\n-----END X509 CRL-----\n\0`;
-const [earlier, latest] = [crl("first+signature"), crl("second/signature")];
+const earlier = crl("first+signature");
+const latest = crl("second/signature");
 
 /** A peer at height 3 that has the earlier CRL. */
 const joined = { [`${ledger}/blockfile_000000`]: earlier, height: "3" };

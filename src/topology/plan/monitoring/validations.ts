@@ -44,7 +44,8 @@ const maxCodes = 50;
 function samplesOf(scrapes: readonly LedgerCounters[]): Sample[] {
   const isApplied = ({ stored, applied }: LedgerCounters) => stored === applied;
   return scrapes.flatMap((own, index) => {
-    const [before, after] = [scrapes[index - 1], scrapes[index + 1]];
+    const before = scrapes[index - 1];
+    const after = scrapes[index + 1];
     if (!before || !after) return [];
     const isIdle = before.height === own.height && isApplied(before) && isApplied(own);
     return [
@@ -77,7 +78,8 @@ class UpperBounds {
   }
 
   contradicts(reverse: UpperBounds): boolean {
-    const [own, other] = [this.#byCode, reverse.#byCode];
+    const own = this.#byCode;
+    const other = reverse.#byCode;
     if (!own || !other) return false;
     return [...own.keys(), ...other.keys()].some((code) => (own.get(code) ?? 0) + (other.get(code) ?? 0) < 0);
   }
