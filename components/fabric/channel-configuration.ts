@@ -5,7 +5,7 @@ import { hasSystemChannel } from "../../src/protocols/fabric/consensus-traits.js
 import type { Status } from "../../src/state/status.js";
 import { recordedGenesisHash } from "../../src/topology/fabric/changes/history/known-channels.js";
 import type { AnchorRevisions } from "../../src/topology/fabric/changes/managed.js";
-import { anchorsOf, channelHistory } from "../../src/topology/fabric/changes/summary/transactions.js";
+import { channelHistory } from "../../src/topology/fabric/changes/summary/transactions.js";
 import { material } from "../../src/topology/fabric/plan/material.js";
 import type { PlanWithFabric } from "../../src/topology/fabric/plan/types.js";
 import type { ChannelOrderer, ConfigureChannelSpec } from "../../src/topology/fabric/state/specs.js";
@@ -191,7 +191,7 @@ function firstBlockOf(
             )
           : new ActionResource(
               `${channel}-genesis`,
-              { action: "fabric:GenesisBlock", spec: { genesis: desired, anchors: firstAnchors(args) } },
+              { action: "fabric:GenesisBlock", spec: { genesis: desired } },
               // The block contains the orderers' addresses, so it is generated only after the preflight has checked them.
               { ...frozen, dependsOn: [target.end] },
             ),
@@ -220,17 +220,6 @@ function firstBlockOf(
     { parent, dependsOn: [ordering.healthGate], ...runsOnce },
   );
   return { first, genesisHash: requiredResult(pinned).apply(({ hash }) => hash) };
-}
-
-/** Returns the anchor peers of a channel's own organisations, by MSP ID. In block 0, they need no update each. */
-function firstAnchors({ plan, channel }: ChannelConfigurationArgs) {
-  const { organizations, channels } = plan.networks.fabric;
-  const planned = channels.find(({ name }) => name === channel);
-  return Object.fromEntries(
-    organizations.flatMap((one) =>
-      planned?.organizations.includes(one.name) ? [[one.mspId, anchorsOf(plan, planned, one)]] : [],
-    ),
-  );
 }
 
 /**

@@ -33,7 +33,7 @@ consortium:fabric:ChannelMembership:
   mychannel-join-Org1: a0ddef4f3e25da56
   mychannel-join-Org5: d30c3ecfd7593f1c
 consortium:fabric:GenesisBlock:
-  mychannel-genesis: 5d5a9c26dbc9065a
+  mychannel-genesis: b8cb5a3e9da3aa56
 consortium:fabric:GenesisHash:
   mychannel-genesis-hash: 5745cac13bf4c026
 consortium:fabric:GenesisRecord:

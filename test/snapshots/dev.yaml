@@ -32,7 +32,7 @@ consortium:fabric:ChannelMembership:
   mychannel-join-Org1: fb6b822687041156
   mychannel-join-Org5: 5f7caccaafc4461c
 consortium:fabric:GenesisBlock:
-  mychannel-genesis: d51e3b250e119379
+  mychannel-genesis: fa67c5e3fca84c9d
 consortium:fabric:GenesisHash:
   mychannel-genesis-hash: 74e70e189380a74b
 consortium:fabric:GenesisRecord:

@@ -32,7 +32,7 @@ consortium:fabric:ChannelMembership:
   mychannel-join-Org1: a741689b93459430
   mychannel-join-Org5: dc02af86cda730e4
 consortium:fabric:GenesisBlock:
-  mychannel-genesis: 75dd1e2bbaf8d92b
+  mychannel-genesis: 047ae616100d0462
 consortium:fabric:GenesisHash:
   mychannel-genesis-hash: 3922c2c5c82c16ae
 consortium:fabric:GenesisRecord:

@@ -9,7 +9,6 @@ import type {
   Identity,
   SigningIdentity,
 } from "../../protocols/fabric/blocks/index.js";
-import type { Anchor } from "../../protocols/fabric/blocks/read.js";
 import type { WrittenDefinition } from "../../protocols/fabric/definition.js";
 import type { PrivateKey } from "../../protocols/fabric/pki/private-key.js";
 import type { HostOrPod } from "../../runtime/pod.js";
@@ -94,8 +93,6 @@ export interface VersionsSpec {
 /** `fabric:GenesisBlock`: creates the genesis block offline, without secrets. Result `{ block, hash }`, the block in base64. */
 export interface GenesisSpec {
   readonly genesis: Genesis;
-  /** The anchor peers of an application channel, by MSP ID. Default: none. */
-  readonly anchors?: Readonly<Record<string, readonly Anchor[]>>;
 }
 
 /** `fabric:FetchedGenesisBlock`: fetches a channel's genesis block, or creates it if the channel is new. Result as for `genesis`. */

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { withBatchTimeout } from "../../../protocols/fabric/blocks/batch.js";
-import { anchorUpdate, channelRoot, genesisBlock } from "../../../protocols/fabric/blocks/index.js";
+import { channelRoot } from "../../../protocols/fabric/blocks/index.js";
 import { raftChannel } from "../../../protocols/fabric/blocks/testing/network.js";
 import { storedAction, storedStatus } from "../../../state/testing.js";
 import { fabricPlanOf, referenceStack } from "../../testing/stack.js";
@@ -44,14 +44,4 @@ test("status reports the short timeout until the set-up ends, and a manual timeo
   expect(findings(root)).toEqual([]);
   expect(withBatchTimeout(short, 17, timeoutMs)?.toObject()).toEqual(root.toObject());
   expect(withBatchTimeout(root, 17, 5000)).toBeUndefined();
-});
-
-test("anchor peers in block 0 need no update", () => {
-  const mspId = raftChannel.organizations[0]?.mspId ?? "";
-  const anchors = [{ host: "peer0", port: 7051 }];
-  const origin = { timestamp: new Date(0), nonce: Buffer.alloc(24) };
-  expect(anchorUpdate(genesisBlock(raftChannel, origin), mspId, anchors)).toBeDefined();
-  expect(
-    anchorUpdate(genesisBlock(raftChannel, origin, { [mspId]: anchors }), mspId, anchors),
-  ).toBeUndefined();
 });
