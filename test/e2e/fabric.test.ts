@@ -116,7 +116,8 @@ describe("the first up", () => {
     expect(last(zookeepers)).toBeLessThan(first(brokers));
     expect(last(brokers)).toBeLessThan(first(orderers));
     // The peers of a new network do not wait for the orderers.
-    expect(first(peers)).toBeLessThan(first(orderers));
+    if (hasState) expect(last(orderers)).toBeLessThan(first(peers));
+    else expect(first(peers)).toBeLessThan(first(orderers));
     // One each for the provider, the hooks, the preparation and Docker. With a state, the update first reads the leases.
     const logins = Math.max(...Object.values(newLogins(before, await countLogins())));
     expect(logins).toBeLessThanOrEqual(hasState ? 5 : 4);

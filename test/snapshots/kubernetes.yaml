@@ -28,7 +28,7 @@ consortium:fabric:ChannelMembership:
   mychannel-join-Org1: d83de4d09b8f2863
   mychannel-join-Org5: d10539af1a840ab1
 consortium:fabric:GenesisBlock:
-  mychannel-genesis: b607b867225cdb54
+  mychannel-genesis: 1e8f82abbc24a0d3
 consortium:fabric:GenesisHash:
   mychannel-genesis-hash: bc8c3a443492ac4c
 consortium:fabric:GenesisRecord:
