@@ -265,8 +265,8 @@ test("an exporter serves only metrics and its report, and only to a client certi
     });
 
   expect(await call("client", "/metrics/up")).toBe("200 height 1\n");
-  expect(await call("client", "/report")).toMatch(/"up":\{"passes":true,"cutOff":\[\]\}/);
-  expect(await call("client", "/report")).toMatch(/"down":\{"passes":false,"cutOff":\[\]\}/);
+  expect(await call("client", "/report")).toMatch(/"up":\{"passes":true,"cutOff":\[\],"unreached":\[\]\}/);
+  expect(await call("client", "/report")).toMatch(/"down":\{"passes":false,"cutOff":\[\],"unreached":\[\]\}/);
   for (const holder of [undefined, "unknown", "server"])
     expect(await call(holder, "/metrics/up")).toBe("refused");
   for (const path of ["/logspec", "/metrics/up/../logspec", "/metrics/up?/logspec"])
