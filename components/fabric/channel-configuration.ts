@@ -18,7 +18,6 @@ import { defined, resolvedValue } from "../outputs.js";
 import { failRun } from "../run-error.js";
 import { keptRecords } from "../teardown.js";
 import { channelPreview } from "./channel-preview.js";
-import { type SetUpHooks, setUpHooks } from "./channel-set-up.js";
 import { genesisOf, withoutPartners } from "./genesis.js";
 import { adminDeadlineSeconds, endpointOf, relaysOf } from "./locations.js";
 import type { Organization } from "./organization.js";
@@ -70,7 +69,6 @@ export function channelConfiguration(
 ): {
   readonly configured: ActionResource<"fabric:ChannelConfig">;
   readonly genesisHash: pulumi.Output<string>;
-  readonly endSetUp: SetUpHooks["end"];
 } {
   const { plan, channel, kind, members, ordering, signers, after } = args;
   const planned = plan.networks.fabric.channels.find(({ name }) => name === channel);
@@ -125,13 +123,6 @@ export function channelConfiguration(
     nodes: signers.flatMap(nodeIdentities),
     clients: ordererAdmins(ordering.organizations),
   };
-  const setUp = setUpHooks(
-    plan.networks.fabric,
-    ordering.previous,
-    channel,
-    { genesisHash, orderers, deadlineSeconds: adminDeadlineSeconds },
-    secrets,
-  );
   const restored = restoreConsenters(args, { spec, secrets }, orderers);
   const dependsOn: Promise<pulumi.Resource[]> = Promise.all([after, restored]).then(([done]) => [
     ordering.healthGate,
@@ -141,10 +132,10 @@ export function channelConfiguration(
     `${channel}-config`,
     { action: "fabric:ChannelConfig", spec, secrets },
     // It is unknown in a preview, which would list all its entries as deleted.
-    { parent, dependsOn, hooks: { ...hooks, afterCreate: setUp.begin }, hideDiffs: ["spec.managed"] },
+    { parent, dependsOn, hooks, hideDiffs: ["spec.managed"] },
   );
   reportWaiting(`channel ${channel}`, configured.result);
-  return { configured, genesisHash, endSetUp: setUp.end };
+  return { configured, genesisHash };
 }
 
 /** Returns the orderers that this update rebuilds to a deployed channel as soon as they run. That waits for no peer. */

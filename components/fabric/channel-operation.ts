@@ -34,7 +34,6 @@ export type ChannelOperation = <Type extends ResourceType>(
   by: ChannelOrganization,
   spec: Inputs<Omit<SpecOf<Type>, "adminContext" | "channel">>,
   dependsOn: readonly pulumi.Resource[] | Promise<pulumi.Resource[]>,
-  beforeCreate?: pulumi.ResourceHook[],
 ) => ActionResource<Type>;
 
 /**
@@ -42,7 +41,7 @@ export type ChannelOperation = <Type extends ResourceType>(
  * organisation.
  */
 export function channelOperations(channel: string, parent: pulumi.Resource): ChannelOperation {
-  return (name, action, { pki, adminContext, isAbsent }, spec, dependsOn, beforeCreate = []) =>
+  return (name, action, { pki, adminContext, isAbsent }, spec, dependsOn) =>
     new ActionResource(
       name,
       {
@@ -50,11 +49,7 @@ export function channelOperations(channel: string, parent: pulumi.Resource): Cha
         spec: { adminContext, channel, ...spec, isAbsent },
         secrets: adminOf(pki),
       } as unknown as ActionArgs<typeof action>,
-      {
-        parent,
-        dependsOn: dependsOn instanceof Promise ? dependsOn : [...dependsOn],
-        hooks: { beforeCreate },
-      },
+      { parent, dependsOn: dependsOn instanceof Promise ? dependsOn : [...dependsOn] },
     );
 }
 

@@ -77,7 +77,7 @@ export class Channel extends pulumi.ComponentResource {
 
     const anchors = anchorRevisions(plan, channel, previous);
     const invited = channel.invitation && this.#joinByInvitation(channel.invitation);
-    const { configured, genesisHash, endSetUp } = this.#configure(anchors, invited ?? []);
+    const { configured, genesisHash } = this.#configure(anchors, invited ?? []);
     this.genesisHash = genesisHash;
     const record = records.channel(name, "application", configured);
     const members =
@@ -87,7 +87,7 @@ export class Channel extends pulumi.ComponentResource {
       );
     const anchored = this.#anchorPeers(members, anchors, configured);
     const chaincodes = this.#chaincodes(members, anchored);
-    this.smoke = this.#smokeTest(members, chaincodes, [anchored, record], endSetUp);
+    this.smoke = this.#smokeTest(members, chaincodes, [anchored, record]);
     this.registerOutputs({ members: channel.organizations, peers: channel.peers });
   }
 
@@ -236,7 +236,6 @@ export class Channel extends pulumi.ComponentResource {
     members: readonly JoinedOrganization[],
     chaincodes: readonly DeployedChaincode[],
     after: readonly pulumi.Resource[],
-    beforeCreate: pulumi.ResourceHook[],
   ): ActionResource {
     const organizations = this.#organizations;
     const hasPartners = isShared(this.#args.channel);
@@ -262,12 +261,11 @@ export class Channel extends pulumi.ComponentResource {
         return known.length === 0 ? undefined : Object.assign({}, ...known);
       }),
     };
-    const dependsOn = [
+    return this.#asAdmin(`${this.name}-smoke`, "gate:SmokeTest", this.#first, spec, [
       ...chaincodes.map(({ committed }) => committed),
       ...after,
       ...chaincodes.flatMap(({ record }) => record ?? []),
-    ];
-    return this.#asAdmin(`${this.name}-smoke`, "gate:SmokeTest", this.#first, spec, dependsOn, beforeCreate);
+    ]);
   }
 }
 

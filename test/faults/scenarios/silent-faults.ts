@@ -143,8 +143,9 @@ export const chaincodeHung: Scenario = {
   testEnv: "small",
   async run({ testEnv, findings }) {
     const { stack } = testEnv;
-    const hung = "mycc-mychannel-bar.org5.example.com";
     await testEnv.up();
+    const { services } = await testEnv.plan();
+    const hung = services.find(({ role, server }) => role === "chaincode" && server === "s2")?.name ?? "";
     const { server, container } = await testEnv.service(hung);
     await onHost(server, `kill -STOP $(docker top ${container} -o pid | tail -n +2)`);
     const restart = ["service", "restart", "peer0.org1.example.com", "--yes"];
