@@ -22,6 +22,8 @@ export interface GrpcRoute {
   readonly owner: object;
   /** The server's `host:port`. */
   readonly endpoint: string;
+  /** Timeout for the tunnel, and then for the handshake. Nothing was sent when it expires. Default: that of each step. */
+  readonly connectSeconds?: number | undefined;
   dial(): Promise<Duplex>;
 }
 
@@ -53,7 +55,21 @@ export async function takeChannel(route: GrpcRoute, server: GrpcServer): Promise
   clearTimeout(timer);
   if (channel?.isReady()) return channel;
   channel?.close();
-  return openChannel(await route.dial(), server);
+  return openChannel(await dialInTime(route), server);
+}
+
+function dialInTime({ dial, connectSeconds }: GrpcRoute): Promise<Duplex> {
+  if (connectSeconds === undefined) return dial();
+  return new Promise((resolve, reject) => {
+    let isLate = false;
+    const timer = setTimeout(() => {
+      isLate = true;
+      reject(new Error(`no connection within ${connectSeconds} s`));
+    }, connectSeconds * 1000);
+    dial()
+      .then((tunnel) => (isLate ? tunnel.on("error", () => {}).destroy() : resolve(tunnel)), reject)
+      .finally(() => clearTimeout(timer));
+  });
 }
 
 /** Offers a channel to the next call of this route. */

@@ -1,6 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { createSecureServer, type ServerHttp2Stream } from "node:http2";
 import net, { type AddressInfo, connect } from "node:net";
+import { PassThrough } from "node:stream";
 import { setTimeout } from "node:timers/promises";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { GrpcError, grpcCall } from "./grpc.js";
@@ -126,6 +127,18 @@ test("a message without an answer is not sent again, and its connection is not r
   isSilent = false;
   await send();
   expect([counts.requests, counts.tunnels.length]).toEqual([3, 2]);
+});
+
+test.each([
+  { given: "is off", dial: () => new Promise<never>(() => {}), error: "no connection within 0.1 s" },
+  {
+    given: "hangs",
+    dial: async () => new PassThrough({ transform() {} }),
+    error: "no TLS handshake within 0.1 s",
+  },
+])("a route's own timeout ends the wait for a server that $given", async ({ dial, error }) => {
+  const route = { owner: {}, endpoint: "peer0:1", connectSeconds: 0.1, dial };
+  await expect(grpcCall(route, { name: "peer0", ca: pem }, "/a/b", Buffer.of())).rejects.toThrow(error);
 });
 
 test("the library loads when the sources run under tsx", { timeout: 60_000 }, () => {

@@ -37,6 +37,8 @@ export async function grpcCall(
   const channel = await (route instanceof Duplex ? openChannel(route, server) : takeChannel(route, server));
   const { client, tunnel } = channel;
   const { connectivityState, status } = await import("./grpc-library.js");
+  const handshakeSeconds =
+    (route instanceof Duplex ? undefined : route.connectSeconds) ?? limits.handshakeSeconds;
   let isConnected = false;
   let isAnswered = false;
   let timer: NodeJS.Timeout | undefined;
@@ -53,10 +55,10 @@ export async function grpcCall(
         () =>
           reject(
             new Error(
-              `no ${server.ca === undefined ? "HTTP/2" : "TLS"} handshake within ${limits.handshakeSeconds} s`,
+              `no ${server.ca === undefined ? "HTTP/2" : "TLS"} handshake within ${handshakeSeconds} s`,
             ),
           ),
-        limits.handshakeSeconds * 1000,
+        handshakeSeconds * 1000,
       );
       // `waitForReady` would reconnect the channel for ever after it is closed.
       const watch = () => {

@@ -28,6 +28,8 @@ export class OrdererClient {
   readonly #identity: SigningIdentity;
   readonly #runtime: Runtime;
 
+  #connectSeconds: number | undefined;
+
   constructor(dialled: DialledOrderer, identity: SigningIdentity, runtime: Runtime) {
     this.orderer = dialled;
     this.#identity = identity;
@@ -98,6 +100,13 @@ export class OrdererClient {
     throw failure;
   }
 
+  /** Returns a client that soon gives up on an orderer that hangs or is off, for a caller that has others to try. */
+  withShortTimeout(): OrdererClient {
+    const client = new OrdererClient(this.orderer, this.#identity, this.#runtime);
+    client.#connectSeconds = limits.answerSeconds;
+    return client;
+  }
+
   /** Submits a signed envelope for ordering. @returns the rejection, or undefined if accepted (but not yet ordered) */
   async broadcast(envelope: Uint8Array): Promise<OrdererRefusal | undefined> {
     if (this.orderer.isRelay) return this.#relay(common.Envelope.deserializeBinary(envelope));
@@ -134,7 +143,12 @@ export class OrdererClient {
   async #call(path: string, message: Uint8Array, seconds: number): Promise<Uint8Array> {
     const { name, host, port, tlsCaCertificate } = this.orderer;
     const dial = async () => (await this.#runtime.to(this.orderer)).dial(host, port);
-    const route = { owner: this.#runtime, endpoint: `${host}:${port}`, dial };
+    const route = {
+      owner: this.#runtime,
+      endpoint: `${host}:${port}`,
+      connectSeconds: this.#connectSeconds,
+      dial,
+    };
     return grpcCall(route, { name, ca: tlsCaCertificate }, path, message, seconds);
   }
 }

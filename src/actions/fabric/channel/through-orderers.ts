@@ -25,7 +25,10 @@ export function sendToAnyOrderer(
       if (!client) throw new Error(`there is no orderer to ${what}`);
       turn += 1;
       const { name } = client.orderer;
-      const response = await send(client).catch(unreachableOrderer);
+      const isFirstRound = turn - first < orderers.length;
+      const response = await send(isFirstRound ? client.withShortTimeout() : client).catch(
+        unreachableOrderer,
+      );
       if (!response) return { done: undefined };
       if (!isTransientRejection(response))
         refused ??= { refusal: response, lastTurn: turn + orderers.length - 1 };
