@@ -90,6 +90,8 @@ export interface SavedFiles {
   /** Absolute; the first volume is `/0`. */
   readonly paths: readonly string[];
   read(path: string): Promise<Buffer>;
+  /** Yields these files of a directory with their content, in any order. For many small files, it is much faster. */
+  readEach(directory: string, paths: readonly string[]): AsyncIterable<readonly [string, Buffer]>;
 }
 
 /** How a network type extends the generic commands. */
@@ -204,6 +206,11 @@ export interface Backupable {
    * @param verified the paths that have passed this check before, with the same content
    */
   verifySavedChains?(files: SavedFiles, verified: ReadonlySet<string>): Promise<string[]>;
+  /**
+   * Checks the data in a node's saved volume that blocks cannot rebuild. Returns what is damaged, if anything is.
+   * @param verified the paths that have passed this check before, with the same content
+   */
+  damagedData?(files: SavedFiles, verified: ReadonlySet<string>): Promise<string | undefined>;
   /**
    * Names each valid transaction after these blocks whose data no restored node has. Omit it if blocks hold all data.
    * @throws Error if a node cannot be read

@@ -14,6 +14,8 @@ export interface RunOptions {
   readonly cwd?: string;
   readonly env?: Readonly<Record<string, string>>;
   readonly stdin?: string | Uint8Array | Readable;
+  /** Receives standard output, which the result then lacks. It is ended with it. */
+  readonly stdout?: NodeJS.WritableStream;
   readonly timeoutSeconds?: number;
   /** Terminates the program when aborted. */
   readonly signal?: AbortSignal | undefined;
@@ -50,7 +52,8 @@ export function tryRun(
       timeoutSeconds === undefined ? undefined : setTimeout(() => child.kill(), timeoutSeconds * 1000);
     const output = { stdout: "", stderr: "" };
     const lines = new Lines(/[\r\n]/);
-    for (const stream of ["stdout", "stderr"] as const)
+    if (options.stdout) child.stdout?.pipe(options.stdout);
+    for (const stream of options.stdout ? (["stderr"] as const) : (["stdout", "stderr"] as const))
       child[stream]?.setEncoding("utf8").on("data", (text: string) => {
         output[stream] += text;
         if (onLine) for (const line of lines.push(text)) if (line.trim() !== "") onLine(line.trim());

@@ -20,6 +20,7 @@ import {
   verifyBackup,
 } from "../../src/operations/backup/catalog.js";
 import { type BackupStore, storeOf } from "../../src/operations/backup/restic.js";
+import { savedFiles } from "../../src/operations/backup/saved-files.js";
 import { soundCopy } from "../../src/operations/backup/sound-copy.js";
 import { type BackupServer, startBackupServer } from "../support/backup-server.js";
 
@@ -176,6 +177,27 @@ describe.skipIf(!hasMicromamba())("a backup repository", { timeout: 120_000 }, (
     expect(await isVerified([4], sound)).toBeUndefined();
     // The earlier snapshot may have been pruned.
     expect(await isVerified([4], "0".repeat(64))).toBeUndefined();
+  });
+
+  test.each([
+    { given: "small", otherBytes: 1 },
+    { given: "large", otherBytes: 40 * 1024 ** 2 },
+  ])("reads some files of a $given directory", async ({ given, otherBytes }) => {
+    const repository = store.repository("shared");
+    await repository.prepare();
+    mkdirSync(join(folder, given, "store"), { recursive: true });
+    for (const [name, content] of Object.entries({ a: "one", b: Buffer.alloc(otherBytes), c: "two" }))
+      writeFileSync(join(folder, given, "store", name), content);
+    const printed = await repository.run(["backup", "--json", "--quiet", given], { cwd: folder });
+    const files = await savedFiles(repository, JSON.parse(printed).snapshot_id);
+    const [directory, a, c] = ["", "/a", "/c"].map((name) => `/${given}/store${name}`) as [
+      string,
+      string,
+      string,
+    ];
+    const read = await Array.fromAsync(files.readEach(directory, [a, c]));
+    expect(read.map(String)).toEqual([`${a},one`, `${c},two`]);
+    await expect(Array.fromAsync(files.readEach("/missing", [a]))).rejects.toThrow("restic dump failed");
   });
 
   test("removes the lock of a killed command", async () => {

@@ -209,6 +209,20 @@ test.each([
   expect([source, isVerified]).toEqual([`stopped ${row.saved}`, row.isVerified]);
 });
 
+test("a damaged private data store is saved, and makes the backup partial", async () => {
+  const stack = new FakeStack();
+  stack.storage.damagedStores.add("peer1");
+  const { status, output } = await stack.run(create);
+  expect(status).toBe(3);
+  expect(output).toContain("some data of peer1.org1.example.com is not saved: its files are damaged");
+  expect(output).toContain("recover node peer1.org1.example.com --with-data");
+  const { id, snapshots } = manifestOf(stack);
+  expect(snapshots.filter(({ isVerified }: { isVerified?: true }) => !isVerified)).toMatchObject([
+    { services: [{ name: "peer1.org1.example.com" }] },
+  ]);
+  await stack.expectRefusal(`backup restore ${id} --discard-data`, "peer1.org1.example.com would be damaged");
+});
+
 test.each([
   { given: "the operator's clock is behind", ahead: [3600, 3600, 3600], hours: 1 },
   { given: "one server's clock is wrong", ahead: [0, 9e8, 0], hours: 0 },

@@ -1,5 +1,5 @@
 import { expect, test, vi } from "vitest";
-import * as catalog from "../../src/operations/backup/catalog.js";
+import * as saved from "../../src/operations/backup/saved-files.js";
 import { raftChannel } from "../../src/protocols/fabric/blocks/testing/network.js";
 import { storedStatus } from "../../src/state/testing.js";
 import { deletedChannelsIn } from "../../src/topology/fabric/state/status.js";
@@ -46,12 +46,12 @@ test("an unjoin is refused if the other peer has the height, but not the private
   await stack.expectSuccess(`${unjoinExample.line} --accept data-loss`);
 });
 
-async function withLostPeer(...saved: string[]): Promise<FakeStack> {
+async function withLostPeer(...channels: string[]): Promise<FakeStack> {
   const stack = new FakeStack();
   await stack.expectSuccess("backup create");
   stack.storage.contents.delete("peer1");
-  const paths = saved.map((channel) => `/0/ledgersData/chains/chains/${channel}/blockfile_000000`);
-  vi.spyOn(catalog, "savedFiles").mockResolvedValue({ paths } as never);
+  const paths = channels.map((channel) => `/0/ledgersData/chains/chains/${channel}/blockfile_000000`);
+  vi.spyOn(saved, "savedFiles").mockResolvedValue({ paths } as never);
   return stack;
 }
 
@@ -135,6 +135,7 @@ test("latest is refused if a partial backup has a newer snapshot of the sibling"
   const stack = await withLostPeer("trade", "audit");
   vi.advanceTimersByTime(60_000);
   stack.storage.junk.add("peer1");
+  vi.mocked(saved.savedFiles).mockRestore();
   expect((await stack.run("backup create")).status).toBe(3);
   await stack.expectRefusal(`backup restore latest ${peer1} --from ${peer0}`, "latest is ambiguous");
 });

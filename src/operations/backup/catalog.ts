@@ -1,20 +1,17 @@
 /** Lists, reads, verifies and prunes backups. Nothing here needs a server. */
 
-import { mkdtemp, readFile, rm } from "node:fs/promises";
-import { devNull, tmpdir } from "node:os";
-import { join } from "node:path";
+import { devNull } from "node:os";
 import { z } from "zod";
-import { parseJsonFields } from "../../actions/records/lease-scripts.js";
 import { logProgress, logWarning } from "../../runtime/scope.js";
 import { stackRepository } from "../../topology/plan/backup.js";
-import type { SavedFiles } from "../command-hooks.js";
 import { UsageError } from "../errors.js";
 import { commandHooks } from "../networks.js";
 import { firstLine } from "../text/lines.js";
 import { type BackupStore, type Repository, snapshotId } from "./restic.js";
+import { savedFiles } from "./saved-files.js";
 
 const manifest = z.object({
-  /** Format 2 has added `secretsProvider` and `isVerified`. */
+  /** Format 2 has added `secretsProvider`, `isVerified` and `damage`. */
   format: z.literal([1, 2]),
   id: z.string(),
   stack: z.string(),
@@ -36,8 +33,10 @@ const manifest = z.object({
       only: z.string().optional(),
       /** The ledgers whose entry in `blocks` it contains. */
       ledgers: z.array(z.string()).optional(),
-      /** Set if the whole hash chain of each of its ledgers was sound when it was saved. */
+      /** Set if what no other snapshot has was sound when it was saved: a quorum's hash chains, or a node's own data. */
       isVerified: z.boolean().optional(),
+      /** What is damaged in the data that blocks cannot rebuild. The snapshot is kept for the rest of that data. */
+      damage: z.string().optional(),
     }),
   ),
   /** The sources and packages of the project that it lacks. */
@@ -52,7 +51,20 @@ const manifest = z.object({
 export type Manifest = z.output<typeof manifest>;
 
 /** Returns what a backup lacks. If there is anything, the backup is partial. */
-export const omissionsOf = ({ gaps, missingFiles }: Manifest) => [...gaps, ...missingFiles];
+export const omissionsOf = (backup: Manifest) => [
+  ...backup.gaps,
+  ...damagedIn(backup),
+  ...backup.missingFiles,
+];
+
+/** Returns what a backup lacks because a node's files are damaged. */
+export const damagedIn = ({ snapshots }: Manifest): Manifest["missingFiles"] =>
+  snapshots.flatMap(({ services, damage }) =>
+    (damage === undefined ? [] : services).map(({ name }) => ({
+      name: `some data of ${name}`,
+      reason: `its files are damaged (${damage}). To fetch that data from the other nodes, run npx consortium recover node ${name} --with-data`,
+    })),
+  );
 
 /** A backup as the stack repository lists it. */
 export interface ListedBackup {
@@ -161,9 +173,6 @@ export async function missingSnapshots(store: BackupStore, backup: Manifest): Pr
   return lines;
 }
 
-/** Twice the size at which nodes start another block file. A server chooses what it saves. */
-const maxFileBytes = 128 * 1024 ** 2;
-
 /**
  * Returns a line for each of the manifest's blocks that a snapshot lacks. This machine reads them, and only the files that
  * hold them. Skips formats that cannot be read offline, of which a backup saves every replica.
@@ -174,11 +183,10 @@ export async function missingBlocks(
 ): Promise<string[]> {
   const lines: string[] = [];
   for (const { repository, id, services, ledgers = [] } of snapshots) {
-    let files: SavedFiles | undefined;
     for (const { type, ledger, number, hash } of blocks.filter((one) => ledgers.includes(one.ledger))) {
       const read = commandHooks.find(({ key }) => key === type)?.backup.savedBlockHash;
       if (!read) continue;
-      files ??= await savedFiles(store.repository(repository), id);
+      const files = await savedFiles(store.repository(repository), id);
       const found = await read(files, ledger, number).catch(firstLine);
       if (found !== hash)
         lines.push(
@@ -208,27 +216,6 @@ export async function brokenChains(store: BackupStore, { snapshots, blocks }: Ma
     }
   }
   return lines;
-}
-
-/** Lists the files of a snapshot. */
-export async function savedFiles(repository: Repository, snapshot: string): Promise<SavedFiles> {
-  const entries = (await repository.run(["ls", "--json", "--no-lock", snapshot]))
-    .split("\n")
-    .map(parseJsonFields);
-  return {
-    paths: entries
-      .filter(({ type, size = 0 }) => type === "file" && Number(size) <= maxFileBytes)
-      .map(({ path }) => String(path)),
-    async read(path) {
-      const directory = await mkdtemp(join(tmpdir(), "consortium-blocks-"));
-      try {
-        await repository.run(["dump", "--no-lock", snapshot, path, "--target", join(directory, "file")]);
-        return await readFile(join(directory, "file"));
-      } finally {
-        await rm(directory, { recursive: true });
-      }
-    },
-  };
 }
 
 /** How much `restic check` reads. `data` downloads and decrypts everything in a repository. */

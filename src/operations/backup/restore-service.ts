@@ -35,7 +35,6 @@ import { readCurrentState } from "../stack/current-state.js";
 import { requireMachinesToRecover } from "../stack/stack-ref.js";
 import { operationsOf } from "../target.js";
 import { listText, onOneLine } from "../text/lines.js";
-import { savedFiles } from "./catalog.js";
 import { namesOf } from "./plan.js";
 import type { RestoreArgs } from "./restore-network.js";
 import type { Restore } from "./restore-volumes.js";
@@ -50,6 +49,7 @@ import {
   restoreResult,
   snapshotOf,
 } from "./restore-volumes.js";
+import { savedFiles } from "./saved-files.js";
 import { otherData } from "./staging.js";
 
 interface ServiceFacts {

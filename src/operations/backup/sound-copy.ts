@@ -4,9 +4,10 @@ import { parseJsonFields } from "../../actions/records/lease-scripts.js";
 import { logWarning } from "../../runtime/scope.js";
 import type { PlannedService } from "../../topology/plan/model/service.js";
 import { commandHooks } from "../networks.js";
-import { type Manifest, missingBlocks, savedFiles } from "./catalog.js";
+import { type Manifest, missingBlocks } from "./catalog.js";
 import { namesOf, type PlannedStage } from "./plan.js";
 import type { BackupStore, Repository } from "./restic.js";
+import { savedFiles } from "./saved-files.js";
 
 type Snapshot = Manifest["snapshots"][number];
 
@@ -33,7 +34,8 @@ export async function soundCopy(
   for (const fallback of [undefined, ...stage.fallbacks]) {
     const snapshots = fallback ? await save(fallback) : [...first];
     const [missing] = await missingBlocks(evidence.store, { snapshots, blocks: evidence.blocks });
-    if (missing === undefined && stage.method !== "one member") return snapshots;
+    if (missing === undefined && stage.method !== "one member")
+      return Promise.all(snapshots.map((one) => withDataChecked(evidence, one)));
     const damage = missing ?? (await damageIn(evidence, snapshots))[0];
     if (damage === undefined) return snapshots.map((one) => ({ ...one, isVerified: true }));
     if (missing === undefined) usable ??= snapshots;
@@ -46,17 +48,37 @@ export async function soundCopy(
   return usable ?? problem;
 }
 
-async function damageIn({ store, previous }: Evidence, snapshots: readonly Snapshot[]): Promise<string[]> {
+async function damageIn(evidence: Evidence, snapshots: readonly Snapshot[]): Promise<string[]> {
   const problems: string[] = [];
-  for (const { repository: name, id } of snapshots) {
-    const repository = store.repository(name);
-    const files = await savedFiles(repository, id);
-    const earlier = previous?.snapshots.find((one) => one.isVerified && one.repository === name);
-    const verified = earlier ? await unchangedFiles(repository, [earlier.id, id], files.paths) : [];
+  for (const snapshot of snapshots) {
+    const opened = await open(evidence, snapshot);
     for (const { backup } of commandHooks)
-      problems.push(...((await backup.verifySavedChains?.(files, new Set(verified))) ?? []));
+      problems.push(...((await backup.verifySavedChains?.(...opened)) ?? []));
   }
   return problems;
+}
+
+/** A node notices damage in its own data only when it reads that, which may be after every sound backup has expired. */
+async function withDataChecked(evidence: Evidence, snapshot: Snapshot): Promise<Snapshot> {
+  const { type } = evidence.blocks.find(({ ledger }) => snapshot.ledgers?.includes(ledger)) ?? {};
+  const check = commandHooks.find(({ key }) => key === type)?.backup.damagedData;
+  if (!check) return snapshot;
+  const damage = await check(...(await open(evidence, snapshot)));
+  return { ...snapshot, ...(damage === undefined ? { isVerified: true } : { damage }) };
+}
+
+/** Returns the files of a snapshot, and those that the previous backup has verified. */
+async function open({ store, previous }: Evidence, { repository: name, id, services }: Snapshot) {
+  const repository = store.repository(name);
+  const files = await savedFiles(repository, id);
+  const earlier = previous?.snapshots.find(
+    (one) =>
+      one.isVerified &&
+      one.repository === name &&
+      one.services.some(({ name }) => name === services[0]?.name),
+  );
+  const verified = earlier ? await unchangedFiles(repository, [earlier.id, id], files.paths) : [];
+  return [files, new Set(verified)] as const;
 }
 
 /** Returns those paths that have the same content in both snapshots, and none if the earlier one is gone. */

@@ -99,6 +99,8 @@ const backup: Backupable = {
     (await import("../../actions/fabric/ledger/saved-ledger.js")).savedBlockHash(...args),
   verifySavedChains: async (...args) =>
     (await import("../../actions/fabric/ledger/saved-ledger.js")).verifySavedChains(...args),
+  damagedData: async (...args) =>
+    (await import("../../actions/fabric/ledger/saved-private-data.js")).damagedPrivateData(...args),
   async lostWrites(stackRef, plan, blocks) {
     if (!hasFabric(plan)) return [];
     return (await import("./private-data-gaps.js")).lostPrivateData(stackRef, plan, blocks);

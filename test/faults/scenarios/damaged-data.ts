@@ -140,6 +140,45 @@ async function expectOnlyListedMissing(
     });
 }
 
+export const privateDataDamaged: Scenario = {
+  name: "private-data-damaged",
+  title: "8 bytes of a peer's private data store are overwritten, first in its journal and then in a table",
+  holds:
+    "the next backup is partial and names the peer; after the recommended command, that peer has the value, and a backup is complete",
+  starts: "nothing",
+  testEnv: "small",
+  async run(stage) {
+    const { testEnv, findings } = stage;
+    const { stack } = testEnv;
+    await testEnv.configurePermanently(withMycc({ collections: [collection] }));
+    await testEnv.up();
+    const peer = "bar.org5.example.com";
+    const { server, volumes } = await testEnv.service(peer);
+    const store = `"$(${volumeDirectory(volumes[0]?.name ?? "")})"/ledgersData/pvtdataStore`;
+    const workloadTarget = new FabricTarget(() => testEnv.operations(), workload);
+    await withBackups(stage, async () => {
+      const loaded = { findings, testEnv: { loadTarget: () => workloadTarget } };
+      const { transactions } = await underLoad("private-data-damaged", loaded, async () => {});
+      const account = transactions.find(({ outcome }) => outcome === "committed")?.account ?? "";
+      for (const kind of ["log", "ldb"]) {
+        const file = `$(ls -S ${store}/*.${kind} | head -1)`;
+        await onHost(server, `printf XXXXXXXX | dd of=${file} bs=1 seek=200 conv=notrunc 2>&1`);
+        const { code, stdout, stderr } = await stack.tryConsortium("backup", "create", "--yes");
+        findings.expect(code === 3, `with a damaged .${kind} file, the exit status is ${code}\n${stderr}`);
+        findings.expectOutput(stdout, `.${kind}: wrong checksum`);
+        findings.expectOutput(stdout, `recover node ${peer} --with-data`);
+        await stack.consortium("recover", "node", peer, "--with-data", "--yes");
+        const query = ["chaincode", "query", "mycc", "private", collection.name, account];
+        await retryUntil(Date.now() + 180_000, () =>
+          stack.consortium(...query, "--org=Org5", "--user=User1"),
+        );
+        // Its restart turns the journal into a table.
+        await createBackup(stage);
+      }
+    });
+  },
+};
+
 export const privateDataRestored: Scenario = {
   name: "private-data-restored",
   title:

@@ -44,6 +44,8 @@ export class FakeStorage {
   readonly junk = new Set<string>();
   /** The services whose snapshots have a damaged old block. */
   readonly brokenChains = new Set<string>();
+  /** The peers whose snapshots have a damaged private data store. */
+  readonly damagedStores = new Set<string>();
   /** The transactions whose private data the restored nodes lack. */
   readonly lostWrites = vi.spyOn(fabricCommandHooks.backup, "lostWrites").mockResolvedValue([]);
   /** The command of each copy that a rehearsal has started. */
@@ -131,6 +133,10 @@ export class FakeStorage {
     vi.spyOn(fabricCommandHooks.backup, "verifySavedChains").mockImplementation(
       async ({ paths: [service = ""] }) =>
         this.brokenChains.has(service) ? ["channel trade: block 2 is missing or damaged"] : [],
+    );
+    vi.spyOn(fabricCommandHooks.backup, "damagedData").mockImplementation(
+      async ({ paths: [service = ""] }) =>
+        this.damagedStores.has(service) ? "pvtdataStore/000002.log: wrong checksum at byte 0" : undefined,
     );
     vi.spyOn(volumes, "withVolumes").mockImplementation((_connections, _access, work) =>
       work(
