@@ -24,7 +24,7 @@ import { bftChanged } from "./scenarios/bft.js";
 import { chaincodeRedefined, sourceBroken } from "./scenarios/chaincode-source.js";
 import { raftChanged } from "./scenarios/changed.js";
 import { couchdbChanged } from "./scenarios/couchdb.js";
-import { blockDamaged, privateDataRestored } from "./scenarios/damaged-data.js";
+import { blockDamaged, privateDataDamaged, privateDataRestored } from "./scenarios/damaged-data.js";
 import { collectionUpgraded, kafkaUpgraded } from "./scenarios/defaults-upgraded.js";
 import { diskFull } from "./scenarios/disk-full.js";
 import { brokerDisksLost, raftOrdererMoved, serverReplaced } from "./scenarios/disk-lost.js";
@@ -56,7 +56,13 @@ import { additionsReverted } from "./scenarios/reverted.js";
 import { kafkaRevoked, revoked, revokedDespiteCollections } from "./scenarios/revoked.js";
 import { podsRotated, rotated } from "./scenarios/rotated.js";
 import { signer } from "./scenarios/signer.js";
-import { chaincodeHung, peersApart, silentFaults, silentMonitored } from "./scenarios/silent-faults.js";
+import {
+  chaincodeHung,
+  ordererHung,
+  peersApart,
+  silentFaults,
+  silentMonitored,
+} from "./scenarios/silent-faults.js";
 import { stateScenarios } from "./scenarios/state-safety.js";
 import { totalLoss } from "./scenarios/total-loss.js";
 import { fabricUpgraded, podsUpgraded } from "./scenarios/upgraded.js";
@@ -85,8 +91,10 @@ export const scenarios: readonly Scenario[] = [
   silentFaults,
   peersApart,
   chaincodeHung,
+  ordererHung,
   adviceFollowed,
   blockDamaged,
+  privateDataDamaged,
   privateDataRestored,
   localRepairs,
   releaseFailed,

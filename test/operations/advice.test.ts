@@ -154,6 +154,15 @@ test("a new SSH address needs an update without a refresh, also before a rebuild
   await stack.expectRefusal("recover node peer0.org1.example.com --with-data", remedy);
 });
 
+test("a member whose process hangs is restarted, and one that refuses connections is not", async () => {
+  const stack = new FakeStack();
+  deploy(stack);
+  stack.nodes.get("orderer0").faults = { serves: false, problem: "no response within 5 s", hangs: true };
+  stack.nodes.get("orderer1").isBroken = true;
+  const { next } = await realStatus(stack);
+  expect(next).toEqual(["npx consortium service restart orderer0.example.com --stack dev"]);
+});
+
 test("a paused container is restarted, because a start skips it", async () => {
   const stack = new FakeStack();
   deploy(stack);

@@ -41,9 +41,9 @@ consortium:fabric:GenesisRecord:
 consortium:fabric:ManagedSettings:
   mychannel-managed: 564ba0ffe9d34f7a
 consortium:gate:Healthy:
-  orderers-healthy: bdf61e4ce141eacd
-  peers-Org1-healthy: cf38850dabdd0965
-  peers-Org5-healthy: f90fc6477ee09d3c
+  orderers-healthy: 82b076c892afb169
+  peers-Org1-healthy: 1d8c7bffb4e93146
+  peers-Org5-healthy: 019d2b3dace7ac48
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: 59b7cad628f11a38
   foo27.org5.example.com-in-sync: 37df4c771bc9f60c
@@ -53,11 +53,11 @@ consortium:gate:InSync:
   orderer3.example.com-in-sync: e3bf40d831ebd6cb
   peer0.org1.example.com-in-sync: 2605a76e7e1f44d6
 consortium:gate:Preflight:
-  preflight: 64e865e098a3dd47
+  preflight: b9eacacef5ea66b5
 consortium:gate:Ready:
-  orderers-ready: a44a82c9e991eea9
-  peers-Org1-ready: aefec22e462cee69
-  peers-Org5-ready: efa177992373c822
+  orderers-ready: 731cd1e32aad4202
+  peers-Org1-ready: 124772124149b9d4
+  peers-Org5-ready: 7b49997312688a85
 consortium:gate:Registry:
   images-registry-ready: 8daf8f7e6acac977
 consortium:gate:Service:
@@ -80,16 +80,16 @@ consortium:server:HostsFile:
   s3-hosts: f930ed465a4869a7
   s4-hosts: c6b88f1b595b6b47
 docker:index/container:Container:
-  bft-bar.org5.example.com: efb20314f3645d7f spec ef443a29fa083a10
-  bft-foo27.org5.example.com: 5cc6c6cea83b8ba1 spec 810c3e88820ca05e
+  bft-bar.org5.example.com: 9ae9400a486bdfc2 spec ee911e18805ac3da
+  bft-foo27.org5.example.com: 0a6375958f9eaeea spec 69d0f781030bcd33
   bft-mycc-23664-mychannel-bar.org5.example.com: 949c044381074ab8 spec becc927847a9ebf3
   bft-mycc-23664-mychannel-foo27.org5.example.com: 9c5a56459109b832 spec 4067054ee0c61771
   bft-mycc-23664-mychannel-peer0.org1.example.com: d19db404402915e1 spec abecdd1e30a1f491
-  bft-orderer0.example.com: b0ed32fa768e34c8 spec 0dcc2bae60f61ba1
-  bft-orderer1.example.com: fd15661f4a60ac93 spec 065088342e37ed52
-  bft-orderer2.example.com: 0dcc6ffe1e5a929e spec 56195640e350e493
-  bft-orderer3.example.com: ded4b79d505f5c97 spec c3298d3455bad4cd
-  bft-peer0.org1.example.com: 28805ae82aa1348e spec 5ac0b2c5630a7e58
+  bft-orderer0.example.com: b6487c7a174c23c1 spec 7008151b232e691e
+  bft-orderer1.example.com: 602aea552d632bc8 spec 3acedf7db0818c50
+  bft-orderer2.example.com: 4fdee44e9700c30a spec 3a4e9359e75882ff
+  bft-orderer3.example.com: 1f8a6114c24335ad spec 203b2a8eeceb8cf7
+  bft-peer0.org1.example.com: 4d5b2cfebac8d246 spec 271b4f9e26263258
   bft-registry: a83f058e8682faf0 spec aceaeac6a8b09303
 docker:index/network:Network:
   bft-chaincode-on-s1: 2c622b328c02e461

@@ -40,9 +40,9 @@ consortium:fabric:GenesisRecord:
 consortium:fabric:ManagedSettings:
   mychannel-managed: 86fb006c2afcb255
 consortium:gate:Healthy:
-  orderers-healthy: 502f7483a3bd0d40
-  peers-Org1-healthy: a963c0be34d8a4ef
-  peers-Org5-healthy: bab705664cce4e2a
+  orderers-healthy: e2247e17c7a42950
+  peers-Org1-healthy: 45407ce46d852620
+  peers-Org5-healthy: 5e33bb5045695ef8
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: e8ac34b7aa1dfccd
   foo27.org5.example.com-in-sync: 72148dd30e1b2872
@@ -51,11 +51,11 @@ consortium:gate:InSync:
   orderer2.example.com-in-sync: e04213af6814b4c3
   peer0.org1.example.com-in-sync: 514e7002170aa5e3
 consortium:gate:Preflight:
-  preflight: aa8cfdb8b60b9a9b
+  preflight: 33e2fa3e29f6e3d3
 consortium:gate:Ready:
-  orderers-ready: bf7cc31fc6ab92f9
-  peers-Org1-ready: 10ed1583ae0c07e6
-  peers-Org5-ready: 1a947e6477eae34c
+  orderers-ready: db80c740c64d463b
+  peers-Org1-ready: 800b6383982e42da
+  peers-Org5-ready: abcc4e6442e29062
 consortium:gate:Registry:
   images-registry-ready: 6a85ef0cac3bbaec
 consortium:gate:Service:
@@ -78,15 +78,15 @@ consortium:server:HostsFile:
   s3-hosts: fb6f9e72dc7132a1
   s4-hosts: ef3d15a791a58d35
 docker:index/container:Container:
-  dev-bar.org5.example.com: 7b685955984c2fdb spec eb3fa213dd9d035c
-  dev-foo27.org5.example.com: f53516d86f724710 spec 46ad02249a2dc3ee
+  dev-bar.org5.example.com: 5a0e087e6ece33ff spec 0182b94309473de1
+  dev-foo27.org5.example.com: 905cc230a4aa9bdf spec 5ca52007b3f1dc94
   dev-mycc-23664-mychannel-bar.org5.example.com: c422ddaea6d4f9e4 spec 24cb23911b867b5a
   dev-mycc-23664-mychannel-foo27.org5.example.com: 8e1e17dcb115be3b spec d2ffdd514a18d367
   dev-mycc-23664-mychannel-peer0.org1.example.com: a8d1282c345a6d31 spec 1efc4ea07b756ead
-  dev-orderer0.example.com: 92368b9a36e00592 spec 629e0efea423e52d
-  dev-orderer1.example.com: 2241a60ff700ef63 spec c50f56e3f9828eb0
-  dev-orderer2.example.com: a6dc3cd64c2c4404 spec 4fe84b9fdb779231
-  dev-peer0.org1.example.com: 442ed6b7f046df2f spec f1191777cbed356f
+  dev-orderer0.example.com: 275c28e50e7351e2 spec 254ac85d21b6a47f
+  dev-orderer1.example.com: 1e3a51af928ae031 spec fd9d3196e1424655
+  dev-orderer2.example.com: 37d4c44f793bd529 spec 13801ae8e46168eb
+  dev-peer0.org1.example.com: cebd4ad24b4e7f47 spec c0880a6358ead1ae
   dev-registry: a3bf7acea3e3ff4e spec b9d8a181f90f7624
 docker:index/network:Network:
   dev-chaincode-on-s2: 64de3d4c8fdc52ff

@@ -53,9 +53,9 @@ consortium:fabric:ManagedSettings:
   system-channel-managed: cb20064c26f9a847
 consortium:gate:Healthy:
   kafka-healthy: 7495ca8cf5b7b042
-  orderers-healthy: 620ee877083c242e
-  peers-Org1-healthy: 6905d80c6a6aa27d
-  peers-Org5-healthy: 2a7ce1f555c6b384
+  orderers-healthy: aeebbb9da035dca0
+  peers-Org1-healthy: a769f9b446b627d8
+  peers-Org5-healthy: 5534c0ff91275644
   zookeeper-healthy: a20d309236536eff
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: 2b5a17e54f5b573b
@@ -72,12 +72,12 @@ consortium:gate:InSync:
   zookeeper2-in-sync: 622d611c44884bee
   zookeeper3-in-sync: 2a681581ceb5e16e
 consortium:gate:Preflight:
-  preflight: e393a1b1e9056fab
+  preflight: 3678ebc64d4a645b
 consortium:gate:Ready:
   kafka-ready: 1402bbddeaf0712a
-  orderers-ready: 074d1c9c8edefb3c
-  peers-Org1-ready: 861ba6a6db9ebb63
-  peers-Org5-ready: 46fd1abc8ef21b71
+  orderers-ready: 55dca6d522c9b2de
+  peers-Org1-ready: 12d854ed363f1de4
+  peers-Org5-ready: 39dc48e2bf67b8bb
   zookeeper-ready: 2b80eb7c1b63a7c4
 consortium:gate:Registry:
   images-registry-ready: 43395c14326b600b
@@ -96,8 +96,8 @@ consortium:index:PublishedRevision:
 consortium:index:Revision:
   revision: 14f1294acff7a3ce
 docker:index/container:Container:
-  kafka-bar.org5.example.com: 6bacd7096e3906c9 spec 5ed01221cba70c03
-  kafka-foo27.org5.example.com: 792aed99d537bd74 spec 318a865c5802456f
+  kafka-bar.org5.example.com: eb2b0a54bb570257 spec ca873ac614ae2603
+  kafka-foo27.org5.example.com: ea3a9f27faee9bc1 spec 688f6fcc8795ecaf
   kafka-kafka1: 1686f347712dc208 spec 8181e5a6b25a9685
   kafka-kafka2: 8cb7c9fc19d6db07 spec 57c73665c9619ee7
   kafka-kafka3: 3e258f8c038ecafd spec dd7c5047e4233caa
@@ -105,10 +105,10 @@ docker:index/container:Container:
   kafka-mycc-23664-mychannel-bar.org5.example.com: b51bdb5edc4d08a8 spec 38321d1904c6f6be
   kafka-mycc-23664-mychannel-foo27.org5.example.com: f7459b6c2734fd54 spec cf574c8a65e039c4
   kafka-mycc-23664-mychannel-peer0.org1.example.com: abc0b58912a12a5d spec a1cc29e1cb725e44
-  kafka-orderer0.example.com: e183d688f5445fc9 spec b23e10c0404dc485
-  kafka-orderer1.example.com: 04f2233986fb8e55 spec 9e1a4f6bc4e6577a
-  kafka-orderer2.example.com: 2a27241e0c419d93 spec c9c152d527b11af6
-  kafka-peer0.org1.example.com: a2ba7478c6610e42 spec b5bdc5559573ecc3
+  kafka-orderer0.example.com: ac753690388f4de5 spec f5031561a28de986
+  kafka-orderer1.example.com: 6ff7a55ab5429446 spec a420502f104e209c
+  kafka-orderer2.example.com: 0758352f4e91f297 spec c91e59bea04a4a7c
+  kafka-peer0.org1.example.com: af370edc228ec0d8 spec d8511c6ee1ca1033
   kafka-registry: c63c02b51afed428 spec 9c66c1b50ddbb18e
   kafka-zookeeper1: dc7e2ce1e7daffc3 spec a29cfea3305f7321
   kafka-zookeeper2: 74e6c83a05a39916 spec 457798d61bc74e3c

@@ -36,11 +36,11 @@ consortium:fabric:GenesisRecord:
 consortium:fabric:ManagedSettings:
   mychannel-managed: a7197eb2cb11f0bc
 consortium:gate:ClusterPreflight:
-  preflight: 9e47d3975b6ad97f
+  preflight: 89d622a69bcad3cf
 consortium:gate:Healthy:
-  orderers-healthy: 1cdd23e7c93cb63d
-  peers-Org1-healthy: 60b885b7a6cdc549
-  peers-Org5-healthy: 8be9fab50a7388fc
+  orderers-healthy: 2ec4645cd3979a0f
+  peers-Org1-healthy: fdc47cf3b6b789fa
+  peers-Org5-healthy: a54cb33f3d97fb76
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: d04d949cc1cc8155
   foo27.org5.example.com-in-sync: d9961239015e7eaf
@@ -49,9 +49,9 @@ consortium:gate:InSync:
   orderer2.example.com-in-sync: 6e085a397a550312
   peer0.org1.example.com-in-sync: 6318b97854921e4a
 consortium:gate:Ready:
-  orderers-ready: 20c5467e278cde2b
-  peers-Org1-ready: c2d02c57052fbaa8
-  peers-Org5-ready: 67ebe9fe333f60e3
+  orderers-ready: 37408baae0d15ca2
+  peers-Org1-ready: 63d2ccbb97a2ab6f
+  peers-Org5-ready: 022ff7fba9829920
 consortium:gate:Service:
   exporter-ready: b9b066f36ce2e718
   mycc-23664-mychannel-bar.org5.example.com-ready: 801692eb373be2c7
@@ -64,24 +64,24 @@ consortium:index:PublishedRevision:
 consortium:index:Revision:
   revision: 57dc1e3c74dc0455
 consortium:kubernetes:PodRevision:
-  bar.org5.example.com-pod: 49413dd1bce2fc32
-  foo27.org5.example.com-pod: 8878f907ab72deb8
-  orderer0.example.com-pod: fefe4b0f98af5c93
-  orderer1.example.com-pod: bf24fd2497d0a74c
-  orderer2.example.com-pod: 8b9e842170b04404
-  peer0.org1.example.com-pod: 14bec263a89a4737
+  bar.org5.example.com-pod: 00008d6451bfc94b
+  foo27.org5.example.com-pod: 3f62d051ea199802
+  orderer0.example.com-pod: 8a7654e314d017af
+  orderer1.example.com-pod: a109f1f51487b031
+  orderer2.example.com-pod: f141106451f53f84
+  peer0.org1.example.com-pod: 0558ac38948ff643
 kubernetes:apps/v1:Deployment:
   bar-org5-example-com-23664: 41d40a01b00324df
   exporter: b02082ec890c11b3
   foo27-org5-example-com-23664: ff6cd91145ed0f8a
   peer0-org1-example-com-23664: c5c106a3669857a8
 kubernetes:apps/v1:StatefulSet:
-  bar-org5-example-com: 3101ceb40c62086b
-  foo27-org5-example-com: 914c381c2b2b6b7d
-  orderer0-example-com: 52256dc2eac72669
-  orderer1-example-com: afa9365427196848
-  orderer2-example-com: fcbff392f40e90d9
-  peer0-org1-example-com: 453fd7ad4361b219
+  bar-org5-example-com: 5bdf2433c78904d7
+  foo27-org5-example-com: 537093bae4ad728e
+  orderer0-example-com: 354745c0a32b1bbb
+  orderer1-example-com: 043433280f613eba
+  orderer2-example-com: 1266051cfaa70581
+  peer0-org1-example-com: c17a929e4def32e7
 kubernetes:core/v1:Namespace:
   namespace: 7ae5ffa44d1ba857
 kubernetes:core/v1:PersistentVolumeClaim:
@@ -146,13 +146,13 @@ pulumi:index:Stash:
 pulumi:providers:kubernetes:
   cluster: e550a6fbf3181d95
 random:index/randomId:RandomId:
-  bar-org5-example-com-revision: a4960d22b30da1c9
+  bar-org5-example-com-revision: c90378c53c12e5d1
   fabric-id: f81e1c90af57c961
-  foo27-org5-example-com-revision: 07ef684731fe3a05
-  orderer0-example-com-revision: 8c56e0e65c8a6dc4
-  orderer1-example-com-revision: a6ebda795e6d9bd4
-  orderer2-example-com-revision: d61b71e8dd7c818c
-  peer0-org1-example-com-revision: c62a70bed81acf4d
+  foo27-org5-example-com-revision: 87e5a9894785e64f
+  orderer0-example-com-revision: 8d0ccecca3f8fca6
+  orderer1-example-com-revision: dcaf712226c8e590
+  orderer2-example-com-revision: 86da9b2cde6dd089
+  peer0-org1-example-com-revision: 3b76f40f1d9a6a59
 tls:index/certRequest:CertRequest:
   Admin@example.com-request: 465e57a9dce86f2b
   Admin@org1.example.com-request: b8a1799997eab104

@@ -62,9 +62,9 @@ consortium:fabric:ManagedSettings:
   system-channel-managed: cb20064c26f9a847
 consortium:gate:Healthy:
   kafka-healthy: 2ceddf9a5d630608
-  orderers-healthy: 8fcdb866436f0118
-  peers-Org1-healthy: b0a444125f05e713
-  peers-Org5-healthy: 106e127ce007d473
+  orderers-healthy: a2e05c4dd14e5342
+  peers-Org1-healthy: e0f5b8a48c2aaee7
+  peers-Org5-healthy: af14c1578f518862
   zookeeper-healthy: 04d65f9df4444cab
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: 7c654a23834baa68
@@ -81,12 +81,12 @@ consortium:gate:InSync:
   zookeeper2-in-sync: 148332c5ddaa590d
   zookeeper3-in-sync: 844e85ee90e3e7b9
 consortium:gate:Preflight:
-  preflight: 06c5644444e63532
+  preflight: 28f260336dfe4872
 consortium:gate:Ready:
   kafka-ready: 07b0fdba70ee7d6e
-  orderers-ready: da7fdc914961704a
-  peers-Org1-ready: 43e72b2ec8bd896e
-  peers-Org5-ready: 8b9ce470acac0836
+  orderers-ready: d687fccd2ea94070
+  peers-Org1-ready: 8c22588b0737b9ec
+  peers-Org5-ready: cdc1628cb8d4508f
   zookeeper-ready: 064d477060d11310
 consortium:gate:Registry:
   images-registry-ready: 491bcb5c3088a686
@@ -105,8 +105,8 @@ consortium:index:PublishedRevision:
 consortium:index:Revision:
   revision: 879c789858352df1
 docker:index/container:Container:
-  lab13-bar.org5.example.com: 85d0897fcd2083c9 spec 3e58d468e7397830
-  lab13-foo27.org5.example.com: d9329acb66c1c9a1 spec acb0c531d3e0c6e5
+  lab13-bar.org5.example.com: 9450734cfdc7455d spec 717bcb6c3376e542
+  lab13-foo27.org5.example.com: 3f69ee00147af781 spec 86ff3bd09228b0df
   lab13-kafka1: 5e7bed27c41eeed7 spec 26d83e72ec81acec
   lab13-kafka2: 07a1de83960f4cd9 spec b772ede7935bba5c
   lab13-kafka3: 4f5fd3c5f2d0094b spec eac3b3d195f66d53
@@ -114,10 +114,10 @@ docker:index/container:Container:
   lab13-mycc-23664-mychannel-bar.org5.example.com: 1f5da960ee77407b spec 4d1216e5b8ecc043
   lab13-mycc-23664-mychannel-foo27.org5.example.com: 5c0664946a6cb15b spec bf38f8040535cdde
   lab13-mycc-23664-mychannel-peer0.org1.example.com: 504ad99eceff15bc spec d765bdc020148341
-  lab13-orderer0.example.com: ef03e0a898c06209 spec 92a2396fe99042ae
-  lab13-orderer1.example.com: 7c1592c4ef89d44e spec 010266ef76089382
-  lab13-orderer2.example.com: 86e5a6ace5dcf73b spec 5fffbcc6d63b3a86
-  lab13-peer0.org1.example.com: bc17384c27dbe1d7 spec 5364a632877ab3ae
+  lab13-orderer0.example.com: 0894b857802f7181 spec ed99c3ca60dd0ed0
+  lab13-orderer1.example.com: 7b9d774b4b5af878 spec 2514261c9d3e939c
+  lab13-orderer2.example.com: 3129378a2066b53a spec 2d19677374e34800
+  lab13-peer0.org1.example.com: 1ed49c72d95ceb96 spec 04b408fdc21380a6
   lab13-registry: 2926da7b89259407 spec caeb5f15b73db7fa
   lab13-zookeeper1: 953e3560d6822041 spec e058ab880b857063
   lab13-zookeeper2: 279ad294c641d7f7 spec c0d756a6ec1938d9

@@ -60,9 +60,9 @@ consortium:fabric:ManagedSettings:
   system-channel-managed: 1236920bd0d917be
 consortium:gate:Healthy:
   kafka-healthy: 0e2a81c559022fa0
-  orderers-healthy: 4124ffb35479374a
-  peers-Org1-healthy: 34b4773c47a51c09
-  peers-Org5-healthy: f0be8198931f3e02
+  orderers-healthy: 1b089dbc198ff147
+  peers-Org1-healthy: 2fde2810216fd890
+  peers-Org5-healthy: 011bbe9f1492ff13
   zookeeper-healthy: bb790f7c08389771
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: 6a9e36bb4d1fe373
@@ -79,12 +79,12 @@ consortium:gate:InSync:
   zookeeper2-in-sync: 05903ab80e18bc8e
   zookeeper3-in-sync: fed90a8e2316a1d6
 consortium:gate:Preflight:
-  preflight: 1b24993ce98e1918
+  preflight: 4b61a2e9339c8c86
 consortium:gate:Ready:
   kafka-ready: 45adef91cfb0ffec
-  orderers-ready: c2b1499a87c32755
-  peers-Org1-ready: 5b7a8bdc7f1678e1
-  peers-Org5-ready: 6d6f4469734b6cd8
+  orderers-ready: d7fbce9a870eef88
+  peers-Org1-ready: 0396abf2803d2003
+  peers-Org5-ready: f199875cbd8a695b
   zookeeper-ready: 851b30523e3fecbe
 consortium:gate:Service:
   mycc-29140-mychannel-bar.org5.example.com-ready: 53deedd2ccbe7c2f
@@ -101,8 +101,8 @@ consortium:index:PublishedRevision:
 consortium:index:Revision:
   revision: ef6803d8d7f293ac
 docker:index/container:Container:
-  prod-bar.org5.example.com: 78a7af546c86ba27 spec 247d87b8977a83da
-  prod-foo27.org5.example.com: 2586dafdd3598895 spec 5edb764a990fc6f9
+  prod-bar.org5.example.com: 843a26f542f9d72c spec f0ec06b88042cb5a
+  prod-foo27.org5.example.com: 8df3f4406fe7bec6 spec f36fcdc984c1a165
   prod-kafka1: 365ab3a20bc2d55b spec a9e05dfdb58f61e5
   prod-kafka2: 145510806a63843a spec b26ff997c4dc0347
   prod-kafka3: 3d11bdd05e2ce66b spec 8ae13f3110155de0
@@ -110,10 +110,10 @@ docker:index/container:Container:
   prod-mycc-29140-mychannel-bar.org5.example.com: de9866d8ae0f03e5 spec 7cd17b6d9a7d225e
   prod-mycc-29140-mychannel-foo27.org5.example.com: bc6b1bdb06a6e7c6 spec 6cbe452cd16d2a98
   prod-mycc-29140-mychannel-peer0.org1.example.com: 87d767d9327cdbf8 spec 9e5feea6cee55d3d
-  prod-orderer0.example.com: c13c079c083f3427 spec 72d4f6949fbecf94
-  prod-orderer1.example.com: 50b9b50282f5f8e0 spec 1394df903f52e58e
-  prod-orderer2.example.com: a6bc70103af8eb7a spec 37ffc096d09e0924
-  prod-peer0.org1.example.com: 3930712e8279cccc spec a4445a4dcc2ec6ee
+  prod-orderer0.example.com: f1a5f3350fecb886 spec 3eb2fe78bf800266
+  prod-orderer1.example.com: 1a4dbf77b0c33712 spec 70eef32866926bf8
+  prod-orderer2.example.com: abfe7af1a9a08516 spec aebd42dc62361b0f
+  prod-peer0.org1.example.com: 072947feb850d73d spec 76797ffdadfba9c9
   prod-zookeeper1: 2785bae4ca26fec6 spec b2931b39a21c9838
   prod-zookeeper2: a02f0fef3c114265 spec 64fa91115ccb5d32
   prod-zookeeper3: ed13de238173ffd2 spec 006273f755d7ae3b

@@ -40,9 +40,9 @@ consortium:fabric:GenesisRecord:
 consortium:fabric:ManagedSettings:
   mychannel-managed: 231ee4ba80b4ebb7
 consortium:gate:Healthy:
-  orderers-healthy: 1a536abc0eefe12c
-  peers-Org1-healthy: 423cf7b77bb4601b
-  peers-Org5-healthy: 546c15b7a87633b5
+  orderers-healthy: fc69e65732939ce3
+  peers-Org1-healthy: 51ce554a4a5acd2a
+  peers-Org5-healthy: 24ce43d81bc5768a
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: 77c1e3950a200662
   foo27.org5.example.com-in-sync: ed87cda3f038742e
@@ -51,11 +51,11 @@ consortium:gate:InSync:
   orderer1.example.com-in-sync: 500af7dad54f7a28
   peer0.org1.example.com-in-sync: 0298d7504dba449a
 consortium:gate:Preflight:
-  preflight: cd20d57722adc41f
+  preflight: c9c60c248817434a
 consortium:gate:Ready:
-  orderers-ready: 6c0367f159652fff
-  peers-Org1-ready: e7add7dc607f336a
-  peers-Org5-ready: b0b3e7ddda0b8423
+  orderers-ready: bae67a413392bfc2
+  peers-Org1-ready: ea685464c89643d6
+  peers-Org5-ready: 61f3fa1a3dc451ce
 consortium:gate:Registry:
   images-registry-ready: 246b73195ecbd004
 consortium:gate:Service:
@@ -73,15 +73,15 @@ consortium:index:PublishedRevision:
 consortium:index:Revision:
   revision: 50a971d3d5b3478c
 docker:index/container:Container:
-  raft-orgs-bar.org5.example.com: 0975611a6de54b52 spec 538c9b21558f779e
-  raft-orgs-foo27.org5.example.com: ede7e8a185ea51d9 spec 03121e5c13eefa6b
+  raft-orgs-bar.org5.example.com: f104adab777c20eb spec dafd65d7566a89b2
+  raft-orgs-foo27.org5.example.com: e60901524f559d3c spec c0a130ca4d30b233
   raft-orgs-mycc-23664-mychannel-bar.org5.example.com: aae7464ae3a4f8ae spec 4b716f4d5de4e55b
   raft-orgs-mycc-23664-mychannel-foo27.org5.example.com: c2893aca6cb01bbe spec b9ee9076b537b5ee
   raft-orgs-mycc-23664-mychannel-peer0.org1.example.com: 8864d1b02b56ec6b spec bd0795b22afaf151
-  raft-orgs-orderer0.example.com: 697c786c998835a1 spec 984316a3c86f9ae4
-  raft-orgs-orderer0.org1.example.com: 330163b946f83ca2 spec 42ec01be3831d5e6
-  raft-orgs-orderer1.example.com: 7a231aa3dbabe1a6 spec 9b71df49740d9fbe
-  raft-orgs-peer0.org1.example.com: 7b686f9a78512da3 spec e62e0c722a018d2d
+  raft-orgs-orderer0.example.com: 8676122b720fa73c spec 5c9d6e51cfdd14a2
+  raft-orgs-orderer0.org1.example.com: 8550d40191a3d55f spec e44e8ccc901abbd3
+  raft-orgs-orderer1.example.com: 5a505d8858d5759f spec 43948c933d514574
+  raft-orgs-peer0.org1.example.com: 9e897fe1f1005367 spec d484f8cbd3e557e0
   raft-orgs-registry: beb76c172177d668 spec 87ef9df8ef6ad143
 docker:index/network:Network:
   raft-orgs-chaincode-on-s1: 7395b9f133dad976

@@ -41,28 +41,34 @@ function update(name: string, state: StateExport, changes: (raw: StackInput) => 
   return { ...(valid ?? expect.unreachable(JSON.stringify(findings))), written: raw, status };
 }
 
-/** Returns the peers whose containers differ from the deployed ones. */
-function restartedPeers(plan: Plan, state: StateExport): string[] {
+/** Returns the peers and orderers whose containers differ from the deployed ones. */
+function restartedNodes(plan: Plan, state: StateExport): string[] {
   const deployed = appliedPlan(statusIn(state))?.services.map(containerSpecV1) ?? [];
   const specs = deployed.map((spec) => JSON.stringify(spec));
   return plan.services
-    .filter((one) => one.role === "peer" && !specs.includes(JSON.stringify(containerSpecV1(one))))
+    .filter(
+      (one) =>
+        ["peer", "orderer"].includes(one.role) && !specs.includes(JSON.stringify(containerSpecV1(one))),
+    )
     .map(({ name }) => name);
 }
 
-describe.each(["0.2.0/raft", "0.3.0/raft"])("the gateway's limit in %s", (name) => {
+describe.each(["0.2.0/raft", "0.3.0/raft"])("the new variables in %s", (name) => {
   const state = stateOf(name);
 
-  test("an ordinary update restarts the peer for it", () => {
-    expect(restartedPeers(update(name, state).plan, state)).toEqual(["peer0.org0.example.com"]);
+  test("an ordinary update restarts the orderers and the peer for them", () => {
+    expect(restartedNodes(update(name, state).plan, state)).toEqual([
+      ...[0, 1, 2].map((nth) => `orderer${nth}.example.com`),
+      "peer0.org0.example.com",
+    ]);
   });
 
   test.each([
     { repair: "recover node", edited: during(state, "recover node", "rebuild") },
     { repair: "recover quorum", edited: during(state, "recover quorum", "start") },
     { repair: "recover server", edited: forgetServer(state, "s0").state },
-  ])("the update of $repair restarts no peer for it", ({ edited }) => {
-    expect(restartedPeers(update(name, edited).plan, state)).toEqual([]);
+  ])("the update of $repair restarts no node for them", ({ edited }) => {
+    expect(restartedNodes(update(name, edited).plan, state)).toEqual([]);
   });
 
   test("a restore creates the peer as it was, except that it awaits the revocations", () => {
@@ -92,15 +98,21 @@ describe.each(["0.2.0/raft", "0.3.0/raft"])("the gateway's limit in %s", (name) 
       one.type === settingsType ? { ...one, outputs: { gzip: record } } : one,
     );
     const failed = during({ deployment: { resources } }, "recover node", "rebuild");
-    expect(restartedPeers(appliedPlan(statusIn(failed)) ?? expect.unreachable(), state)).toHaveLength(1);
-    expect(restartedPeers(update(name, failed).plan, state)).toEqual([]);
+    expect(restartedNodes(appliedPlan(statusIn(failed)) ?? expect.unreachable(), state)).toHaveLength(4);
+    expect(restartedNodes(update(name, failed).plan, state)).toEqual([]);
   });
 });
 
 describe.each(["0.2.0/kafka", "0.3.0/kafka"])("Kafka without TLS in %s", (name) => {
   const state = stateOf(name);
   const ordering = (plan: Plan | undefined) =>
-    plan?.services.filter(({ role }) => role !== "peer").map(containerSpecV1);
+    plan?.services.filter(({ role }) => ["kafka", "zookeeper"].includes(role)).map(containerSpecV1);
+  const ordererSettings = (plan: Plan | undefined) =>
+    plan?.services
+      .filter(({ role }) => role === "orderer")
+      .map(({ env: { ORDERER_GENERAL_KEEPALIVE_SERVERMININTERVAL: _, ...env }, ...rest }) =>
+        containerSpecV1({ ...rest, env }),
+      );
 
   test.each([
     { tls: undefined, refused: ["kafka-tls-unstated"] },
@@ -124,6 +136,8 @@ describe.each(["0.2.0/kafka", "0.3.0/kafka"])("Kafka without TLS in %s", (name) 
     },
     { when: "without a genesis block, as after a failed first update", edited: without(state, /:Genesis/) },
   ])("the unchanged stack file plans the deployed containers $when", ({ edited }) => {
-    expect(ordering(update(name, edited).plan)).toEqual(ordering(appliedPlan(statusIn(state))));
+    const [planned, deployed] = [update(name, edited).plan, appliedPlan(statusIn(state))];
+    expect(ordering(planned)).toEqual(ordering(deployed));
+    expect(ordererSettings(planned)).toEqual(ordererSettings(deployed));
   });
 });

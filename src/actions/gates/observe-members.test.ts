@@ -1,10 +1,13 @@
-import { expect, test } from "vitest";
+import { PassThrough } from "node:stream";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { exchange } from "../../runtime/exchange.js";
 import { ClusterError } from "../../runtime/kubernetes/errors.js";
-import type { Runtime } from "../../runtime/runtime.js";
+import type { Runtime, ServiceHandle } from "../../runtime/runtime.js";
 import { SshError } from "../../runtime/ssh/errors.js";
 import { isUnconfirmed } from "../../topology/health/quorum/health.js";
 import { running } from "../../topology/health/quorum/testing.js";
 import { observe, observeWithDisks } from "./observe.js";
+import { observeMembers, type QuorumProbe } from "./observe-members.js";
 import { quorum } from "./testing.js";
 
 const refused = new SshError("channel", "connection refused");
@@ -19,6 +22,32 @@ test.each([
   const members = quorum.members.map((member) => ({ ...member, ...port }));
   const health = await observe({ ...quorum, members }, { to: async () => service } as unknown as Runtime);
   expect(isUnconfirmed(quorum, health)).toBe(unknown);
+});
+
+test.each([
+  { given: "never answers", dial: async () => new PassThrough({ transform() {} }), hangs: true },
+  { given: "refuses at once", dial: () => Promise.reject(refused), hangs: undefined },
+  {
+    given: "gets no packet",
+    dial: () => new Promise((_, no) => setTimeout(no, 9000, refused)),
+    hangs: undefined,
+  },
+])("a member that $given hangs: $hangs", async ({ dial, hangs }) => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const service = { state: async () => running, dial } as unknown as ServiceHandle;
+  const query = (given: ServiceHandle) =>
+    given
+      .dial("node", 1)
+      .then((socket) => exchange(socket, "probe"))
+      .then(
+        () => ({}),
+        (error) => ({ problem: String(error) }),
+      );
+  const probe = { query, silent: {} } as unknown as QuorumProbe;
+  const observed = observeMembers(probe, quorum.members, { to: async () => service });
+  await vi.runAllTimersAsync();
+  expect((await observed).members.kafka1?.hangs).toBe(hangs);
 });
 
 test.each([

@@ -3,6 +3,7 @@ import { isUnreachable } from "../../runtime/connection-pool.js";
 import { platformOf } from "../../runtime/create-runtime.js";
 import type { ContainerState } from "../../runtime/docker/container-state.js";
 import { shortReason } from "../../runtime/exchange.js";
+import { limits } from "../../runtime/limits.js";
 import type { Runtime, ServiceHandle } from "../../runtime/runtime.js";
 import { SshError } from "../../runtime/ssh/errors.js";
 import type { Health, MemberProbeResult, QuorumRules } from "../../topology/health/quorum/rules.js";
@@ -73,13 +74,24 @@ async function observeOne(
     const container = await service.state();
     if (container.status === "running") {
       let unprobed = member.authority !== undefined && member.client === undefined;
+      let isAccepted = true;
       const dial: ServiceHandle["dial"] = (...target) =>
         service.dial(...target).catch((error: unknown) => {
+          isAccepted = false;
           unprobed ||= isTunnelFailure(error);
           throw error;
         });
+      const timed = async () => {
+        const begun = performance.now();
+        const answer = await query({ ...service, dial }, member);
+        const isLate = performance.now() - begun > 0.9 * limits.answerSeconds * 1000;
+        return {
+          ...answer,
+          ...(answer.problem !== undefined && isLate && isAccepted && { hangs: true as const }),
+        };
+      };
       const [response, faults] = await Promise.all([
-        query({ ...service, dial }, member),
+        timed(),
         certificateFaults(service, member, container, async () => certificate?.(service, member)),
       ]);
       return {

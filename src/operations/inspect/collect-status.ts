@@ -1,3 +1,4 @@
+import { hungContracts } from "../../actions/gates/hung-contracts.js";
 import { serverOf, watchedQuorum } from "../../actions/gates/member.js";
 import { observeProgress, observeWithDisks } from "../../actions/gates/observe.js";
 import { observePaths } from "../../actions/gates/observe-paths.js";
@@ -92,13 +93,16 @@ export function collectStatus(
           published.then(async (known) => externalAccessFindings(await running, known?.outside)),
         ]),
       ]);
+    const unanswered = Object.assign({}, standalone.unanswered, ...called.map((one) => one.unanswered));
+    const suspects = Object.keys(unanswered).length > 0 ? membersAmong(plan, await running) : [];
     const observation: Observation = {
       ...servers,
       ...quorums,
       ...paths,
       exitReasons,
       waiting: standalone.waiting,
-      unanswered: Object.assign({}, standalone.unanswered, ...called.map((one) => one.unanswered)),
+      unanswered,
+      hung: [...(await hungContracts(channelsOf(plan), suspects, runtime)).keys()],
       answered: called.flatMap(({ answered }) => answered),
       failedQueries: [
         ...(servers.failedQueries ?? []),

@@ -152,9 +152,8 @@ export async function recommendedCommands(
   const stopped = [...new Set([...having("stopped"), ...paused.map(({ name }) => name)])].filter(
     (name) => !revoked.includes(name) && losses.every(({ lost }) => !lost.includes(name)),
   );
-  // `service start` skips a container that Docker has paused.
   const suspended = services
-    .filter((one) => one.state === "paused" && !revoked.includes(one.service))
+    .filter((one) => one.hangs && !revoked.includes(one.service))
     .map(({ service }) => service);
   const missing = having("create-failed", "volume-emptied");
   const replaced = await afterReplacement(stackRef, state ? statusIn(state) : emptyStatus);

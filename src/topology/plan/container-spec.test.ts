@@ -28,7 +28,10 @@ function otherStack(): readonly PlannedService[] {
     {
       stack: "prod",
       packages: {
-        withFabricGatewayLimit: ["bar.org5.example.com"],
+        deployedVariables: new Map([
+          ["bar.org5.example.com", []],
+          ["orderer0.example.com", []],
+        ]),
         withoutAwaited: ["bar.org5.example.com"],
       },
     },

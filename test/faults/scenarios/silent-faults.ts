@@ -158,6 +158,40 @@ export const chaincodeHung: Scenario = {
   },
 };
 
+export const ordererHung: Scenario = {
+  name: "orderer-hung",
+  title: "the process of each orderer in turn is suspended, and then that of a chaincode server",
+  holds:
+    "after 30 s, every peer commits; the recommended command restarts the service; an idle peer keeps its connection",
+  starts: "network",
+  testEnv: "small",
+  async run({ testEnv, findings }) {
+    const { stack } = testEnv;
+    const { services } = await testEnv.plan();
+    const withRole = (wanted: string) => services.filter(({ role }) => role === wanted);
+    await pause(60_000);
+    for (const { name, server, container } of withRole("peer")) {
+      const log = await onHost(server, `docker logs ${container} 2>&1`);
+      findings.expect(!log.includes("too_many_pings"), `an orderer has disconnected the idle ${name}`);
+    }
+    for (const { name, role, server, container } of [
+      ...withRole("orderer"),
+      ...withRole("chaincode").slice(0, 1),
+    ]) {
+      await onHost(server, `kill -STOP $(docker top ${container} -o pid | tail -n +2)`);
+      await pause(30_000);
+      for (const org of role === "orderer" ? ["Org1", "Org5"] : []) {
+        const begun = Date.now();
+        await stack.consortium("chaincode", "invoke", "mycc", "init", org, "1", `--org=${org}`);
+        const seconds = Math.round((Date.now() - begun) / 1000);
+        findings.note(`${name} hangs: ${org} commits in ${seconds} s`);
+      }
+      const commands = (await heal(commandsOf(testEnv))).join("; ");
+      findings.expectOutput(commands, `service restart ${name}`);
+    }
+  },
+};
+
 export const silentFaults: Scenario = {
   name: "silent-faults",
   title:

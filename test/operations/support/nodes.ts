@@ -20,7 +20,7 @@ interface FakeNode {
   isUnreachable?: true;
   hasHungChaincode?: boolean;
   /** Further fields of its probe's result. */
-  faults?: Pick<MemberProbeResult, "expired" | "validFrom">;
+  faults?: Pick<MemberProbeResult, "expired" | "validFrom" | "problem" | "hangs"> & { serves?: false };
   writeFailure?: string;
 }
 

@@ -2,10 +2,11 @@ import type { SignerSettings } from "../../../config/fabric/certificates.js";
 import type { FabricSettings } from "../../../config/fabric/schema.js";
 import type { Path } from "../../../config/findings.js";
 import { defaultMspId, sortedEntries } from "../../plan/names.js";
+import type { Override } from "../../plan/overrides.js";
 import type { Endpoint } from "./types.js";
 
 /** An orderer or a peer as written in the stack. */
-export interface WrittenNode {
+export interface WrittenNode extends Pick<Override["settings"], "env"> {
   readonly role: "orderer" | "peer";
   /** The node's name without its organisation's domain, e.g. `peer0`. */
   readonly name: string;

@@ -6,11 +6,11 @@ import type { AddressOverride } from "./address-overrides.js";
 import type { FabricContext } from "./context.js";
 import { type CouchDB, couchdbUser } from "./couchdb.js";
 import { endpointText, externalEndpointOf, hostOf, nameResolution } from "./endpoints.js";
-import { gatewayLimit } from "./gateway-limit.js";
 import { material, nodeFiles, publicFile, secretFile, textFile } from "./material.js";
 import { type OrdererMember, ordererQuorum } from "./ordering/orderer.js";
 import { peerDataPath } from "./peer-start.js";
 import { rolePorts } from "./roles.js";
+import { tuning } from "./tuning.js";
 import type { PeerOnServer } from "./types.js";
 import { isFabric3 } from "./versions.js";
 
@@ -171,7 +171,7 @@ export function planPeer(
       // Fabric's 60 s, joining another channel meanwhile times out. Reconciliation fetches what becomes available later.
       CORE_PEER_GOSSIP_PVTDATA_PULLRETRYTHRESHOLD: "5s",
       ...(isFabric3(context.fabric.version) ? { CORE_PEER_DELIVERYCLIENT_BLOCKGOSSIPENABLED: "false" } : {}),
-      ...gatewayLimit(context, peer),
+      ...tuning(context, { name: peer.name, role: "peer" }, organization.peers[peer.shortName]),
       CORE_OPERATIONS_LISTENADDRESS: `${placement.probedAddress}:${peer.operations}`,
       CORE_METRICS_PROVIDER: "prometheus",
       CHAINCODE_AS_A_SERVICE_BUILDER_CONFIG: JSON.stringify({ chaincodeHost: peer.chaincodeHost }),

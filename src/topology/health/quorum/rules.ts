@@ -34,6 +34,8 @@ export interface MemberProbeResult {
   readonly replay?: string;
   /** Set if the member runs, but the probe failed before it reached the member, e.g. without a client certificate. */
   readonly unprobed?: true;
+  /** Set if its process runs, and neither answers nor refuses the probe. */
+  readonly hangs?: true;
   /** When its certificate expired (ISO 8601), if it has by its server's clock. New connections fail. */
   readonly expired?: string;
   /** When its certificate becomes valid (ISO 8601), if its server's clock is earlier. New connections fail. */

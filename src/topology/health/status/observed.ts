@@ -83,6 +83,8 @@ export interface Observation extends BrokenPaths {
   readonly heights: Readonly<Record<string, number>>;
   /** Probe errors by service, for services outside any quorum. */
   readonly unanswered: Readonly<Record<string, string>>;
+  /** Those of them whose process neither answers nor refuses. */
+  readonly hung?: readonly string[];
   /** The manual steps that services wait for, by service. */
   readonly waiting?: Readonly<Record<string, string>>;
   /** Explanations by service, for containers that recently exited for a known reason. */

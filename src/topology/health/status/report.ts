@@ -29,6 +29,8 @@ export interface ServiceStatus {
   readonly message: string;
   /** Name of the alarm that it raises. */
   readonly alarm?: string;
+  /** Set if its container is paused, or its process neither answers nor refuses. Only a restart helps then. */
+  readonly hangs?: true;
   readonly restarts?: number;
   readonly upSeconds?: number;
   /** The planned image name and the short ID of the running image. */

@@ -19,7 +19,11 @@ export function serviceStatus(service: PlannedService, observed: Observation): S
   const silent = observed.slow?.includes(server)
     ? "its server is too slow to inspect"
     : "its server could not be queried";
-  const verdict = unknown
+  const hangs =
+    container?.status === "paused" ||
+    observed.hung?.includes(name) ||
+    observed.quorums.some(({ health }) => health.members[name]?.hangs);
+  const verdict: ServiceVerdict = unknown
     ? { level: "unknown" as const, message: inspected ? "Docker does not respond" : silent }
     : evaluateService(service, container, observed);
   const reason = verdict.level === "bad" ? observed.exitReasons?.[name] : undefined;
@@ -30,6 +34,7 @@ export function serviceStatus(service: PlannedService, observed: Observation): S
     state: unknown ? "unknown" : (container?.status ?? "absent"),
     ...verdict,
     ...(reason === undefined ? {} : { message: `${verdict.message}; it last exited because ${reason}` }),
+    ...(verdict.alarm === "unhealthy" && hangs && { hangs }),
     ...(container ? { restarts: container.restarts } : {}),
     ...(container?.upSeconds === undefined ? {} : { upSeconds: container.upSeconds }),
     image: container ? `${shortImage(service.image)} ${shortId(container.image)}` : shortImage(service.image),

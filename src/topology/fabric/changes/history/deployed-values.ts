@@ -5,8 +5,8 @@ import { isRepairing } from "../../../../state/in-progress.js";
 import type { Status } from "../../../../state/status.js";
 import type { Packages } from "../../../plan/context.js";
 import { appliedPlan, workloadName } from "../../../plan/model/plan.js";
-import { gatewayLimitVariable } from "../../plan/gateway-limit.js";
 import { awaitedFile } from "../../plan/peer-start.js";
+import { gatewayLimitVariable } from "../../plan/tuning.js";
 import { deployedFabric } from "../../state/status.js";
 import type { FabricGenesisSettings } from "./genesis-record.js";
 
@@ -15,7 +15,7 @@ export function deployedValues(status: Status): Packages {
   const isRepair = isRepairing(status);
   const records = [...deployedFabric(status).chaincodes];
   return {
-    withFabricGatewayLimit: isRepair ? peersWithoutLimit(status) : [],
+    deployedVariables: isRepair ? deployedVariables(status) : undefined,
     withoutAwaited: isRepair ? peersWithoutAwaited(status) : [],
     messagingTls: deployedMessagingTls(status),
     definitions: {
@@ -35,31 +35,32 @@ export function deployedMessagingTls(status: Status): boolean | undefined {
   return consensus && usesBrokers(consensus) ? consensus.messagingTls !== undefined : undefined;
 }
 
-/** A failed update has stored its plan, but has not reached every peer. */
-function peersWithoutLimit(status: Status): string[] {
+/** Returns the variables with which each service runs. A failed update has stored its plan, but has not reached them all. */
+function deployedVariables(status: Status): Map<string, string[]> {
   const plan = appliedPlan(status);
-  if (!plan) return [];
-  return plan.services.flatMap((service) => {
-    const { running } = status.settings?.fingerprints?.services[service.name] ?? {};
-    const hasLimit =
-      running && running.spec === status.workloads.get(workloadName(plan, service))?.spec
-        ? `variable ${gatewayLimitVariable}` in running.parts
-        : gatewayLimitVariable in service.env;
-    return service.role === "peer" && !hasLimit ? service.name : [];
-  });
+  if (!plan) return new Map();
+  return new Map(
+    plan.services.map((service) => {
+      const { running } = status.settings?.fingerprints?.services[service.name] ?? {};
+      const isOutdated = running && running.spec === status.workloads.get(workloadName(plan, service))?.spec;
+      const parts =
+        isOutdated && Object.keys(running.parts).flatMap((part) => /^variable (.+)/.exec(part)?.[1] ?? []);
+      return [service.name, parts || Object.keys(service.env)];
+    }),
+  );
 }
 
 /** A peer without a container, as in a restore, is never among them: its start needs the script, and restarts nothing. */
 function peersWithoutAwaited(status: Status): string[] {
   const plan = appliedPlan(status);
   if (!plan) return [];
-  const withoutLimit = peersWithoutLimit(status);
+  const variables = deployedVariables(status);
   return plan.services.flatMap((service) => {
     const workload = status.workloads.get(workloadName(plan, service));
     if (service.role !== "peer" || !workload) return [];
     const isOutdated = status.settings?.fingerprints?.services[service.name]?.running?.spec === workload.spec;
     // One release has added both the script and the limit.
-    const lacksScript = isOutdated && withoutLimit.includes(service.name);
+    const lacksScript = isOutdated && !variables.get(service.name)?.includes(gatewayLimitVariable);
     return lacksScript || !service.command.join().includes(awaitedFile) ? service.name : [];
   });
 }

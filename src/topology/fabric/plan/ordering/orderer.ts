@@ -7,6 +7,7 @@ import { hostOf, nameResolution } from "../endpoints.js";
 import { material, nodeFiles } from "../material.js";
 import { everyOrganization, type WrittenNode, type WrittenOrganization } from "../organizations.js";
 import { rolePorts } from "../roles.js";
+import { tuning } from "../tuning.js";
 import type { OrderingPlan } from "../types.js";
 import { isFabric3 } from "../versions.js";
 import type { Consensus } from "./consensus.js";
@@ -42,7 +43,7 @@ function planOrderer(
   context: FabricContext,
   consensus: Consensus,
   organization: WrittenOrganization,
-  { name: short, server, port, logLevel, dataDirectory }: WrittenNode,
+  { name: short, server, port, logLevel, dataDirectory, env }: WrittenNode,
 ): OrdererMember {
   const { placement } = context;
   const name = nodeName(short, organization.domain);
@@ -74,6 +75,7 @@ function planOrderer(
       ORDERER_GENERAL_TLS_PRIVATEKEY: `${directory}/tls/server.key`,
       ORDERER_GENERAL_TLS_CERTIFICATE: `${directory}/tls/server.crt`,
       ORDERER_GENERAL_TLS_ROOTCAS: `[${directory}/tls/ca.crt]`,
+      ...tuning(context, { name, role: "orderer" }, { env }),
       ...bootstrapFrom(consensus, context.fabric.version),
       ORDERER_FILELEDGER_LOCATION: data,
       ...part.env,

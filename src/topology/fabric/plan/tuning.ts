@@ -1,0 +1,64 @@
+/** The variables with which nodes differ from Fabric's defaults only to be faster. Overrides may replace each of them. */
+
+import type { Override } from "../../plan/overrides.js";
+import { overridesOf } from "../../plan/overrides.js";
+import type { FabricContext } from "./context.js";
+
+declare module "../../plan/context.js" {
+  interface Packages {
+    /** The variables of each deployed service, during a repair. That must restart no node for a release's new ones. */
+    readonly deployedVariables?: ReadonlyMap<string, readonly string[]> | undefined;
+  }
+}
+
+type Variables = Readonly<Record<string, string>>;
+
+export const gatewayLimitVariable = "CORE_PEER_LIMITS_CONCURRENCY_GATEWAYSERVICE";
+
+/** Measured in docs/guides/scale.md. It suits every usual batch size, so that changing one restarts no peer. */
+const lowestLimit = 20_000;
+
+/** A call counts until its block is committed. One block fills while others are ordered, delivered and validated. */
+const blocksInFlight = 4;
+
+/** With Fabric's values, a peer commits nothing for 80 s if its orderer hangs, or if that server loses power. */
+const ordererPings: Variables = {
+  CORE_PEER_KEEPALIVE_DELIVERYCLIENT_INTERVAL: "10s",
+  CORE_PEER_KEEPALIVE_DELIVERYCLIENT_TIMEOUT: "10s",
+};
+
+function peerTuning({ ordering, channels }: FabricContext["fabric"]): Variables {
+  const isInvited = Object.values(channels).some(({ invitation }) => invitation !== undefined);
+  return {
+    // Fabric's 500 would refuse calls before a block of 500 is full.
+    [gatewayLimitVariable]: String(Math.max(lowestLimit, blocksInFlight * ordering.batch.maxMessageCount)),
+    // After a long outage of the orderers, Fabric waits up to an hour before it connects again.
+    CORE_PEER_DELIVERYCLIENT_RECONNECTBACKOFFTHRESHOLD: "5s",
+    // Another owner's orderers accept one ping a minute, unless that owner has changed it.
+    ...(isInvited ? {} : ordererPings),
+  };
+}
+
+/** Half the interval of the peers' pings. An orderer disconnects a client that pings more often. */
+const ordererTuning: Variables = { ORDERER_GENERAL_KEEPALIVE_SERVERMININTERVAL: "5s" };
+
+/**
+ * Returns these variables for a node. It leaves out one that an override sets, which keeps the order of that node's
+ * variables, and thus its container.
+ * @param own the node's entry in the stack file
+ */
+export function tuning(
+  { settings, fabric, packages }: FabricContext,
+  node: { readonly name: string; readonly role: "peer" | "orderer" },
+  own: Override["settings"] = {},
+): Variables {
+  const overrides = overridesOf(settings, node, { path: [], settings: own });
+  const deployed = packages.deployedVariables?.get(node.name);
+  return Object.fromEntries(
+    Object.entries(node.role === "peer" ? peerTuning(fabric) : ordererTuning).filter(
+      ([name]) =>
+        (deployed?.includes(name) ?? true) &&
+        overrides.every((one) => one.settings.env?.[name] === undefined),
+    ),
+  );
+}
