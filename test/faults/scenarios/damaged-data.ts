@@ -167,7 +167,8 @@ export const privateDataDamaged: Scenario = {
         findings.expect(code === 3, `with a damaged .${kind} file, the exit status is ${code}\n${stderr}`);
         findings.expectOutput(stdout, `.${kind}: wrong checksum`);
         findings.expectOutput(stdout, `recover node ${peer} --with-data`);
-        await stack.consortium("recover", "node", peer, "--with-data", "--yes");
+        // No other peer has the implicit collection of its organisation.
+        await stack.consortium("recover", "node", peer, "--with-data", "--accept=data-loss", "--yes");
         const query = ["chaincode", "query", "mycc", "private", collection.name, account];
         await retryUntil(Date.now() + 180_000, () =>
           stack.consortium(...query, "--org=Org5", "--user=User1"),
