@@ -207,7 +207,7 @@ export interface Backupable {
    */
   verifySavedChains?(files: SavedFiles, verified: ReadonlySet<string>): Promise<string[]>;
   /**
-   * Checks the data in a node's saved volume that blocks cannot rebuild. Returns what is damaged, if anything is.
+   * Checks the data that blocks cannot rebuild, in a snapshot of a running node. Returns what is damaged, if anything is.
    * @param verified the paths that have passed this check before, with the same content
    */
   damagedData?(files: SavedFiles, verified: ReadonlySet<string>): Promise<string | undefined>;

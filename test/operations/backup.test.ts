@@ -209,18 +209,24 @@ test.each([
   expect([source, isVerified]).toEqual([`stopped ${row.saved}`, row.isVerified]);
 });
 
-test("a damaged private data store is saved, and makes the backup partial", async () => {
+test("a peer with a damaged private data store is not stopped, and the others are saved", async () => {
   const stack = new FakeStack();
-  stack.storage.damagedStores.add("peer1");
+  stack.storage.damagedStores.set("peer1", 2);
   const { status, output } = await stack.run(create);
   expect(status).toBe(3);
-  expect(output).toContain("some data of peer1.org1.example.com is not saved: its files are damaged");
+  expect(output).toContain("peer1.org1.example.com is not saved: its data is damaged");
   expect(output).toContain("recover node peer1.org1.example.com --with-data");
-  const { id, snapshots } = manifestOf(stack);
-  expect(snapshots.filter(({ isVerified }: { isVerified?: true }) => !isVerified)).toMatchObject([
-    { services: [{ name: "peer1.org1.example.com" }] },
-  ]);
-  await stack.expectRefusal(`backup restore ${id} --discard-data`, "peer1.org1.example.com would be damaged");
+  expect(stack.effects.all).toContain("save stopped peer0");
+  expect(stack.effects.all).not.toContain("stop peer1");
+});
+
+test("a store that has only changed while it was saved is not damaged", async () => {
+  const stack = new FakeStack();
+  stack.storage.damagedStores.set("peer1", 1);
+  await stack.expectSuccess(create);
+  expect(
+    manifestOf(stack).snapshots.map(({ isVerified }: { isVerified?: true }) => isVerified),
+  ).not.toContain(undefined);
 });
 
 test.each([

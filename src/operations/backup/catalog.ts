@@ -1,7 +1,8 @@
 /** Lists, reads, verifies and prunes backups. Nothing here needs a server. */
 
-import { devNull } from "node:os";
+import { availableParallelism, devNull } from "node:os";
 import { z } from "zod";
+import { inParallel } from "../../runtime/in-parallel.js";
 import { logProgress, logWarning } from "../../runtime/scope.js";
 import { stackRepository } from "../../topology/plan/backup.js";
 import { UsageError } from "../errors.js";
@@ -11,7 +12,7 @@ import { type BackupStore, type Repository, snapshotId } from "./restic.js";
 import { savedFiles } from "./saved-files.js";
 
 const manifest = z.object({
-  /** Format 2 has added `secretsProvider`, `isVerified` and `damage`. */
+  /** Format 2 has added `secretsProvider` and `isVerified`. */
   format: z.literal([1, 2]),
   id: z.string(),
   stack: z.string(),
@@ -35,8 +36,6 @@ const manifest = z.object({
       ledgers: z.array(z.string()).optional(),
       /** Set if what no other snapshot has was sound when it was saved: a quorum's hash chains, or a node's own data. */
       isVerified: z.boolean().optional(),
-      /** What is damaged in the data that blocks cannot rebuild. The snapshot is kept for the rest of that data. */
-      damage: z.string().optional(),
     }),
   ),
   /** The sources and packages of the project that it lacks. */
@@ -51,20 +50,7 @@ const manifest = z.object({
 export type Manifest = z.output<typeof manifest>;
 
 /** Returns what a backup lacks. If there is anything, the backup is partial. */
-export const omissionsOf = (backup: Manifest) => [
-  ...backup.gaps,
-  ...damagedIn(backup),
-  ...backup.missingFiles,
-];
-
-/** Returns what a backup lacks because a node's files are damaged. */
-export const damagedIn = ({ snapshots }: Manifest): Manifest["missingFiles"] =>
-  snapshots.flatMap(({ services, damage }) =>
-    (damage === undefined ? [] : services).map(({ name }) => ({
-      name: `some data of ${name}`,
-      reason: `its files are damaged (${damage}). To fetch that data from the other nodes, run npx consortium recover node ${name} --with-data`,
-    })),
-  );
+export const omissionsOf = ({ gaps, missingFiles }: Manifest) => [...gaps, ...missingFiles];
 
 /** A backup as the stack repository lists it. */
 export interface ListedBackup {
@@ -161,16 +147,15 @@ export const repositoriesOf = (manifests: readonly Manifest[]) => [
 
 /** Returns a line for each repository that lacks snapshots of the backup. @throws UsageError if one cannot be read */
 export async function missingSnapshots(store: BackupStore, backup: Manifest): Promise<string[]> {
-  const lines: string[] = [];
-  for (const name of repositoriesOf([backup])) {
+  const lines = await inParallel(availableParallelism(), repositoriesOf([backup]), async (name) => {
     const repository = store.repository(name);
     const present = await snapshotsIn(repository, backup.stack);
     const missing = backup.snapshots
       .filter((one) => one.repository === name && present.every(({ snapshot }) => snapshot !== one.id))
       .flatMap(({ services, imageOf }) => imageOf ?? services.map((one) => one.name));
-    if (missing.length > 0) lines.push(`${repository.location} lacks the data of ${missing.join(", ")}`);
-  }
-  return lines;
+    return missing.length > 0 ? [`${repository.location} lacks the data of ${missing.join(", ")}`] : [];
+  });
+  return lines.flat();
 }
 
 /**

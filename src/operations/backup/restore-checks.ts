@@ -25,7 +25,7 @@ import { operationsOf } from "../target.js";
 import type { ProbedLocation } from "../target-operations.js";
 import { onOneLine } from "../text/lines.js";
 import type { Manifest } from "./catalog.js";
-import { checkRepositories, damagedIn, repositoriesOf } from "./catalog.js";
+import { checkRepositories, repositoriesOf } from "./catalog.js";
 import { namesOf } from "./plan.js";
 import { parseSpace, VolumeJob } from "./restic.js";
 import type { Restore } from "./restore-volumes.js";
@@ -173,12 +173,14 @@ export function gapRefusals({ plan, manifest }: Restore): Refusal[] {
     return [
       `the backup is partial, and the network cannot be restored without ${namesOf(needed)}. Select a complete backup`,
     ];
-  const consequences = [
-    ...(manifest.gaps.length > 0 ? [`${namesOf(manifest.gaps)} would start empty`] : []),
-    ...damagedIn(manifest).map(({ name }) => `${name} would be damaged`),
-  ];
-  const message = `the backup is partial, so ${consequences.join(", and ")}`;
-  return consequences.length > 0 ? [{ message, accept: "partial-backup" }] : [];
+  return manifest.gaps.length > 0
+    ? [
+        {
+          message: `the backup is partial, so ${namesOf(manifest.gaps)} would start empty`,
+          accept: "partial-backup",
+        },
+      ]
+    : [];
 }
 
 /**

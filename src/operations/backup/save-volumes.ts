@@ -21,7 +21,7 @@ import type { BackupPlan, PlannedStage } from "./plan.js";
 import { gapsOf, namesOf } from "./plan.js";
 import type { BackupStore } from "./restic.js";
 import { VolumeJob } from "./restic.js";
-import { soundCopy } from "./sound-copy.js";
+import { checkOwnData, soundCopy } from "./sound-copy.js";
 
 /** The longest that a backend may keep a service stopped. The second pass uploads only the data of a few minutes. */
 const stoppedSeconds = scaled(600);
@@ -47,7 +47,7 @@ export interface BackupSource {
 /** @param options for `restic backup` */
 export async function saveVolumes(
   source: BackupSource,
-  { stages, serving, ...planned }: BackupPlan,
+  { serving, ...planned }: BackupPlan,
   options: readonly string[],
 ) {
   const { stackRef, context, state, store, signal } = source;
@@ -67,6 +67,7 @@ export async function saveVolumes(
   };
   let addedBytes = 0;
   const parents = new Map<PlannedService, { readonly id: string; readonly startedAt: number }>();
+  const ownData = new Map<PlannedService, Awaited<ReturnType<typeof checkOwnData>>>();
   // The first pass uploads most of the data while the services run. Only the second pass is consistent.
   // If it has taken long, it is repeated just before the stop.
   const firstPass = (services: readonly PlannedService[]) =>
@@ -80,17 +81,29 @@ export async function saveVolumes(
           for (const job of jobs) {
             await prepare(job.repository.name);
             await job.probe();
-            const startedAt = Date.now();
-            const saved = await job.save(options, { signal });
-            logProgress(`${service.name}: uploaded ${sizeText(saved.addedBytes)} while it is running`);
-            addedBytes += saved.addedBytes;
-            parents.set(service, { id: saved.id, startedAt });
+            const save = async () => {
+              const startedAt = Date.now();
+              const saved = await job.save(options, { signal });
+              logProgress(`${service.name}: uploaded ${sizeText(saved.addedBytes)} while it is running`);
+              addedBytes += saved.addedBytes;
+              parents.set(service, { id: saved.id, startedAt });
+              return saved.id;
+            };
+            const snapshot = { repository: job.repository.name, id: await save() };
+            if (backupMethodOf(plan, service) === "each member" && !ownData.has(service))
+              ownData.set(service, await checkOwnData(source, service, snapshot, save));
           }
         }),
     );
-  await firstPass(stages.flatMap(({ stopping }) => stopping));
+  await firstPass(planned.stages.flatMap(({ stopping }) => stopping));
   const snapshots: Manifest["snapshots"] = [];
   const gaps: Manifest["gaps"] = [...planned.gaps];
+  const stages: PlannedStage[] = [];
+  for (const stage of planned.stages) {
+    const [damage] = stage.stopping.flatMap((one) => ownData.get(one)?.damage ?? []);
+    if (damage === undefined) stages.push(stage);
+    else gaps.push(...gapsOf(plan, stage, damage));
+  }
   const withImages = serving.filter((one) => prepared.has(repositoryOf(plan, one)) || gaps.length === 0);
   for (const { addedBytes: added, ...snapshot } of await saveBuiltImages(
     { ...site, plan: { ...plan, services: withImages } },
@@ -130,6 +143,7 @@ export async function saveVolumes(
         ...saved,
         services: restored.map(({ name, server }) => ({ name, server })),
         ledgers,
+        ...(ownData.get(job.service) && { isVerified: true }),
       });
     };
     await VolumeJob.during(withData(stage.stopping), "stopped", site, (jobs) =>
@@ -144,16 +158,30 @@ export async function saveVolumes(
       await catchUp(context, { ...stage, stopping }, stages.slice(0, stages.indexOf(stage)), initial);
     return secondPass({ ...stage, stopping });
   };
-  // Private data that arrives between two stages may be in no snapshot, so the checks follow the last stage.
-  const saved = new Map<PlannedStage, Manifest["snapshots"]>();
-  for (const stage of stages) saved.set(stage, await saveStage(stage, stage.stopping));
-  for (const [stage, first] of saved) {
-    const copy = await soundCopy({ store, blocks, previous: source.previous }, stage, first, (member) =>
-      saveStage(stage, [member]),
-    );
-    if (typeof copy === "string") gaps.push(...gapsOf(plan, stage, copy));
-    else snapshots.push(...copy);
+  // Private data that arrives between two stages may be in no snapshot, so no stage waits for a check. The checks run
+  // one at a time beside the later stages, and have another member saved only after the last.
+  const evidence = { store, blocks, previous: source.previous };
+  const allSaved = Promise.withResolvers<void>();
+  let checked = Promise.resolve();
+  allSaved.promise.catch(() => {});
+  try {
+    for (const stage of stages) {
+      const first = await saveStage(stage, stage.stopping);
+      checked = checked.then(async () => {
+        const copy = await soundCopy(evidence, stage, first, (member) =>
+          allSaved.promise.then(() => saveStage(stage, [member])),
+        );
+        if (typeof copy === "string") gaps.push(...gapsOf(plan, stage, copy));
+        else snapshots.push(...copy);
+      });
+      checked.catch(() => {});
+    }
+    allSaved.resolve();
+  } catch (error) {
+    allSaved.reject(error);
+    throw error;
   }
+  await checked;
   return { snapshots, gaps, blocks, addedBytes };
 }
 

@@ -13,6 +13,9 @@ const maxFileBytes = 128 * 1024 ** 2;
 /** About what restic downloads in the half second for which each of its starts derives a key. */
 const bytesPerStart = 16 * 1024 ** 2;
 
+/** Several checks read the last block file of a ledger in turn. */
+let lastRead: { readonly key: string; readonly content: Buffer } | undefined;
+
 const listings = new WeakMap<Repository, Map<string, Promise<SavedFiles>>>();
 
 /** Lists the files of a snapshot, once for each command. */
@@ -31,8 +34,11 @@ async function listFiles(repository: Repository, snapshot: string): Promise<Save
   const dump = (path: string, stdout: NodeJS.WritableStream) =>
     repository.run(["dump", "--no-lock", snapshot, path], { stdout });
   const read = async (path: string) => {
+    const key = `${repository.location} ${snapshot} ${path}`;
+    if (lastRead?.key === key) return lastRead.content;
     const stdout = new PassThrough();
     const [content] = await Promise.all([buffer(stdout), dump(path, stdout)]);
+    lastRead = { key, content };
     return content;
   };
   return {

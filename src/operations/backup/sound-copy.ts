@@ -2,6 +2,7 @@
 
 import { parseJsonFields } from "../../actions/records/lease-scripts.js";
 import { logWarning } from "../../runtime/scope.js";
+import { networkTypes } from "../../topology/networks.js";
 import type { PlannedService } from "../../topology/plan/model/service.js";
 import { commandHooks } from "../networks.js";
 import { type Manifest, missingBlocks } from "./catalog.js";
@@ -34,8 +35,7 @@ export async function soundCopy(
   for (const fallback of [undefined, ...stage.fallbacks]) {
     const snapshots = fallback ? await save(fallback) : [...first];
     const [missing] = await missingBlocks(evidence.store, { snapshots, blocks: evidence.blocks });
-    if (missing === undefined && stage.method !== "one member")
-      return Promise.all(snapshots.map((one) => withDataChecked(evidence, one)));
+    if (missing === undefined && stage.method !== "one member") return snapshots;
     const damage = missing ?? (await damageIn(evidence, snapshots))[0];
     if (damage === undefined) return snapshots.map((one) => ({ ...one, isVerified: true }));
     if (missing === undefined) usable ??= snapshots;
@@ -51,31 +51,46 @@ export async function soundCopy(
 async function damageIn(evidence: Evidence, snapshots: readonly Snapshot[]): Promise<string[]> {
   const problems: string[] = [];
   for (const snapshot of snapshots) {
-    const opened = await open(evidence, snapshot);
+    const opened = await open(evidence, snapshot, snapshot.services[0]?.name);
     for (const { backup } of commandHooks)
       problems.push(...((await backup.verifySavedChains?.(...opened)) ?? []));
   }
   return problems;
 }
 
-/** A node notices damage in its own data only when it reads that, which may be after every sound backup has expired. */
-async function withDataChecked(evidence: Evidence, snapshot: Snapshot): Promise<Snapshot> {
-  const { type } = evidence.blocks.find(({ ledger }) => snapshot.ledgers?.includes(ledger)) ?? {};
-  const check = commandHooks.find(({ key }) => key === type)?.backup.damagedData;
-  if (!check) return snapshot;
-  const damage = await check(...(await open(evidence, snapshot)));
-  return { ...snapshot, ...(damage === undefined ? { isVerified: true } : { damage }) };
+/**
+ * Checks the data of a running node that blocks cannot rebuild. The node would notice damage only at its next start, which
+ * then fails or drops that data, so it must not be stopped.
+ * @param snapshot was saved while it ran. Files may have changed meanwhile, so only what `saveAgain` confirms counts
+ * @returns undefined if its type has no such check
+ */
+export async function checkOwnData(
+  evidence: Omit<Evidence, "blocks">,
+  { name, role }: PlannedService,
+  snapshot: Pick<Snapshot, "repository" | "id">,
+  saveAgain: () => Promise<string>,
+): Promise<{ readonly damage?: string } | undefined> {
+  const type = networkTypes.find(({ roles }) => role in roles);
+  const check = commandHooks.find(({ key }) => key === type?.key)?.backup.damagedData;
+  if (!check) return undefined;
+  const damageOf = async (id: string) => check(...(await open(evidence, { ...snapshot, id }, name)));
+  const found = await damageOf(snapshot.id);
+  if (found === undefined || found !== (await damageOf(await saveAgain()))) return {};
+  return {
+    damage: `its data is damaged (${found}), so it might not start again. To fetch that data from the other nodes, run npx consortium recover node ${name} --with-data`,
+  };
 }
 
 /** Returns the files of a snapshot, and those that the previous backup has verified. */
-async function open({ store, previous }: Evidence, { repository: name, id, services }: Snapshot) {
+async function open(
+  { store, previous }: Omit<Evidence, "blocks">,
+  { repository: name, id }: Pick<Snapshot, "repository" | "id">,
+  service: string | undefined,
+) {
   const repository = store.repository(name);
   const files = await savedFiles(repository, id);
   const earlier = previous?.snapshots.find(
-    (one) =>
-      one.isVerified &&
-      one.repository === name &&
-      one.services.some(({ name }) => name === services[0]?.name),
+    (one) => one.isVerified && one.repository === name && one.services.some(({ name }) => name === service),
   );
   const verified = earlier ? await unchangedFiles(repository, [earlier.id, id], files.paths) : [];
   return [files, new Set(verified)] as const;

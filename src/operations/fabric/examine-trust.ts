@@ -19,11 +19,13 @@ import {
   revokedIn,
   trustChanges,
 } from "../../topology/fabric/changes/pki/trust.js";
+import { unfinishedSetUps } from "../../topology/fabric/changes/set-up.js";
 import type { PlanWithFabric } from "../../topology/fabric/plan/types.js";
 import type { StatusFinding } from "../../topology/health/status/report.js";
 
 /**
  * Reports the revocations that are not in force, and the CAs and members that differ from those of the last update.
+ * Also reports an unfinished set-up, which the same configurations show.
  * @param written the entries of the local stack file
  */
 export async function examineTrust(
@@ -68,7 +70,7 @@ export async function examineTrust(
       message: `the revocation of ${holdersText(revoked)} cannot be confirmed: ${reason}`,
     }),
   );
-  return [...findings, ...unverified];
+  return [...findings, ...unverified, ...unfinishedSetUps(fabric, status, configs)];
 }
 
 /**

@@ -144,7 +144,7 @@ export const privateDataDamaged: Scenario = {
   name: "private-data-damaged",
   title: "8 bytes of a peer's private data store are overwritten, first in its journal and then in a table",
   holds:
-    "the next backup is partial and names the peer; after the recommended command, that peer has the value, and a backup is complete",
+    "the next backup does not stop that peer, is partial and names it; after the recommended command, that peer has the value, and a backup is complete",
   starts: "nothing",
   testEnv: "small",
   async run(stage) {
@@ -165,6 +165,7 @@ export const privateDataDamaged: Scenario = {
         await onHost(server, `printf XXXXXXXX | dd of=${file} bs=1 seek=200 conv=notrunc 2>&1`);
         const { code, stdout, stderr } = await stack.tryConsortium("backup", "create", "--yes");
         findings.expect(code === 3, `with a damaged .${kind} file, the exit status is ${code}\n${stderr}`);
+        findings.expect(!stderr.includes(`${peer} on ${server}: restarting`), `${peer} was stopped`);
         findings.expectOutput(stdout, `.${kind}: wrong checksum`);
         findings.expectOutput(stdout, `recover node ${peer} --with-data`);
         // No other peer has the implicit collection of its organisation.

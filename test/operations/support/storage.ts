@@ -44,8 +44,8 @@ export class FakeStorage {
   readonly junk = new Set<string>();
   /** The services whose snapshots have a damaged old block. */
   readonly brokenChains = new Set<string>();
-  /** The peers whose snapshots have a damaged private data store. */
-  readonly damagedStores = new Set<string>();
+  /** How many more snapshots of a peer have a damaged private data store. */
+  readonly damagedStores = new Map<string, number>();
   /** The transactions whose private data the restored nodes lack. */
   readonly lostWrites = vi.spyOn(fabricCommandHooks.backup, "lostWrites").mockResolvedValue([]);
   /** The command of each copy that a rehearsal has started. */
@@ -135,8 +135,11 @@ export class FakeStorage {
         this.brokenChains.has(service) ? ["channel trade: block 2 is missing or damaged"] : [],
     );
     vi.spyOn(fabricCommandHooks.backup, "damagedData").mockImplementation(
-      async ({ paths: [service = ""] }) =>
-        this.damagedStores.has(service) ? "pvtdataStore/000002.log: wrong checksum at byte 0" : undefined,
+      async ({ paths: [service = ""] }) => {
+        const left = this.damagedStores.get(service) ?? 0;
+        this.damagedStores.set(service, left - 1);
+        return left > 0 ? "pvtdataStore/000002.log: wrong checksum at byte 0" : undefined;
+      },
     );
     vi.spyOn(volumes, "withVolumes").mockImplementation((_connections, _access, work) =>
       work(
