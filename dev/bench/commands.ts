@@ -2,8 +2,6 @@
 
 import { randomBytes } from "node:crypto";
 import { cpus } from "node:os";
-import { join } from "node:path";
-import { lastLines, tryRun } from "../../src/runtime/process.js";
 import { onHost } from "../../test/e2e/support/hosts.js";
 import { startBackupServer } from "../../test/support/backup-server.js";
 import { ensureImages } from "../lab/images/build.js";
@@ -14,7 +12,9 @@ import { compare, type Figures, timesOf } from "./comparison.js";
 import { removeHosts } from "./environment.js";
 import { timed } from "./measure.js";
 import {
+  type Cli,
   checkoutsWith,
+  cliOf,
   createNetworkProject,
   type Deployment,
   measureFirstUp,
@@ -43,9 +43,6 @@ const reads = {
   check: ["check"],
 } as const;
 
-/** Runs a command. @param statuses its expected exit statuses. Default: 0 */
-type Cli = (args: readonly string[], statuses?: readonly number[]) => Promise<void>;
-
 /** Returns the report. @param baseline another checkout, after `npm ci` and `npm run setup` */
 export async function benchCommands(runs: number, baseline: string | undefined): Promise<string> {
   await ensureImages("backup", console.log);
@@ -54,16 +51,6 @@ export async function benchCommands(runs: number, baseline: string | undefined):
     run: async () => ({ ...(await measureNear(path)), ...(await measureDistant(path)) }),
   }));
   return compare(contenders, runs).finally(() => removeHosts(hostNames(near.servers), console.log));
-}
-
-function cliOf(checkout: string, { folder, env }: Project): Cli {
-  return async (args, statuses = [0]) => {
-    const program = join(checkout, "bin", "consortium.mjs");
-    const options = { cwd: folder, env: { ...env, PATH: `${env.PATH}:${process.env.PATH}` } };
-    const { code, stdout, stderr } = await tryRun(["node", program, ...args, "--stack=bench"], options);
-    if (!statuses.includes(code))
-      throw new Error(`${args.join(" ")}: exit status ${code}\n${lastLines(stdout + stderr, 20)}`);
-  };
 }
 
 async function measureNear(checkout: string): Promise<Figures> {

@@ -2,12 +2,14 @@ import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 
 /**
- * Forwards a loopback port to a target, and delays the data in each direction by half the round-trip time. It needs no
- * netem in the kernel. The TCP handshake is not delayed, and bandwidth is not limited.
+ * Forwards a port to a target, and delays the data in each direction by half the round-trip time. It needs no netem in
+ * the kernel. The TCP handshake is not delayed, and bandwidth is not limited.
+ * @param host the address of this machine at which it listens
  */
 export async function delayProxy(
   target: { readonly host: string; readonly port: number },
   roundTripMs: number,
+  host = "127.0.0.1",
 ) {
   const later = (action: () => void) => setTimeout(action, roundTripMs / 2);
   const forward = (from: Socket, to: Socket) =>
@@ -20,6 +22,6 @@ export async function delayProxy(
     forward(client, upstream);
     forward(upstream, client);
   });
-  await once(server.listen(0, "127.0.0.1").unref(), "listening");
-  return { host: "127.0.0.1", port: (server.address() as AddressInfo).port };
+  await once(server.listen(0, host).unref(), "listening");
+  return { host, port: (server.address() as AddressInfo).port };
 }

@@ -5,7 +5,7 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { availableParallelism, cpus, totalmem } from "node:os";
 import { resolve } from "node:path";
-import { Command, InvalidArgumentError } from "commander";
+import { Command, InvalidArgumentError, Option } from "commander";
 import manifest from "../../package.json" with { type: "json" };
 import { cachePath, checkoutPath } from "../../src/runtime/checkout.js";
 import { currentCommit } from "../../test/faults/commit.js";
@@ -24,6 +24,7 @@ import {
   removeBenchEnvironment,
 } from "./environment.js";
 import { floor } from "./floor.js";
+import { benchGossip } from "./gossip.js";
 import { benchLedger } from "./ledger.js";
 import { lineOf, measure } from "./measure.js";
 import { benchMonitoring } from "./monitoring.js";
@@ -45,6 +46,7 @@ import {
   type Size,
   sizes,
 } from "./schedule.js";
+import { benchSizes, type Dimension, largeSizes } from "./sizes.js";
 import { benchThroughput } from "./throughput.js";
 import { setUp } from "./tools.js";
 
@@ -232,6 +234,17 @@ program
   );
 
 program
+  .command("gossip")
+  .description("compare the peers' gossip settings with Fabric's, 300 ms apart and with 50 channels")
+  .option("--runs <number>", "number of restarts", parseRuns, 5)
+  .action(({ runs }: { runs: number }) =>
+    record("gossip", "Gossip", async () => {
+      await rejectOtherStacks([6]);
+      return benchGossip(runs);
+    }),
+  );
+
+program
   .command("parallel")
   .description("compare values of pulumi up --parallel on six servers, with a round trip of 80 ms")
   .option("--runs <number>", "number of runs", parseRuns, 3)
@@ -248,6 +261,19 @@ program
   .option("--servers <number>", "number of servers, from 8 to 250", parseServerCount, 200)
   .action(({ servers }: { servers: number }) =>
     record("scale", "A large network", () => benchScale(servers)),
+  );
+
+program
+  .command("sizes")
+  .description("deploy 20 organisations, 50 channels, 500 users and 100 chaincodes to simulated hosts")
+  .option("--baseline <checkout>", "compare with this checkout, after npm ci and npm run setup", (path) =>
+    resolve(path),
+  )
+  .addOption(
+    new Option("--only <dimensions...>").choices(Object.keys(largeSizes)).default(Object.keys(largeSizes)),
+  )
+  .action(({ only, baseline }: { only: Dimension[]; baseline?: string }) =>
+    record("sizes", "Large networks, one dimension at a time", () => benchSizes(only, baseline)),
   );
 
 program

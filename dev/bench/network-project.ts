@@ -7,7 +7,7 @@ import { parse, stringify } from "yaml";
 import { loadPlan } from "../../src/operations/stack/stack-ref.js";
 import { cachePath, root } from "../../src/runtime/checkout.js";
 import { inParallel } from "../../src/runtime/in-parallel.js";
-import { run } from "../../src/runtime/process.js";
+import { lastLines, run, tryRun } from "../../src/runtime/process.js";
 import { up as labUp } from "../lab/hosts.js";
 import type { Inventory } from "../lab/inventory.js";
 import { currentLab } from "../lab/lab.js";
@@ -78,6 +78,19 @@ export async function createNetworkProject(checkout: string, deployment: Deploym
   await writeFile(config["consortium:inventory"], stringify(inventory));
   await appendFile(project.file, stringify({ config }));
   return project;
+}
+
+/** Runs a command. @param statuses its expected exit statuses. Default: 0 */
+export type Cli = (args: readonly string[], statuses?: readonly number[]) => Promise<void>;
+
+export function cliOf(checkout: string, { folder, env }: Project): Cli {
+  return async (args, statuses = [0]) => {
+    const program = join(checkout, "bin", "consortium.mjs");
+    const options = { cwd: folder, env: { ...env, PATH: `${env.PATH}:${process.env.PATH}` } };
+    const { code, stdout, stderr } = await tryRun(["node", program, ...args, "--stack=bench"], options);
+    if (!statuses.includes(code))
+      throw new Error(`${args.join(" ")}: exit status ${code}\n${lastLines(stdout + stderr, 20)}`);
+  };
 }
 
 /** Recreates the hosts. @returns their inventory */
