@@ -8,11 +8,12 @@ import { loadAction } from "../src/actions/registry.js";
 import { sanitizeLines } from "../src/runtime/sanitize.js";
 import { inScope, type Scope } from "../src/runtime/scope.js";
 import { messageOf } from "../src/runtime/ssh/errors.js";
-import { SshPool } from "../src/runtime/ssh/pool.js";
 import type { Waiting } from "../src/state/actions.js";
 import { actionCommand } from "../src/state/actions.js";
+import { appliedJson } from "../src/state/applied.js";
+import { keepLoginsUntil, withHookLogins } from "./hook-logins.js";
 import { currentMode } from "./journal.js";
-import { resolvedValue } from "./outputs.js";
+import { resolvedValue, withoutDependency } from "./outputs.js";
 import { earlierActionError } from "./run-error.js";
 
 /** A value whose parts may be outputs, at any depth. */
@@ -72,8 +73,7 @@ const opaqueTypes: readonly ResourceType[] = ["gate:Preflight", "gate:ClusterPre
 export class ActionResource<Type extends ResourceType = ResourceType> extends pulumi.CustomResource {
   /** Unknown until the action has succeeded. Undefined if `--target` skips its creation. */
   declare readonly result: pulumi.OutputInstance<ResultOf<Type> | undefined>;
-  /** The spec of the last successful run, as JSON. */
-  declare readonly applied: pulumi.Output<string | undefined>;
+  declare private readonly applied: pulumi.Output<string | undefined>;
 
   constructor(name: string, { action, spec, secrets }: ActionArgs<Type>, opts: pulumi.CustomResourceOptions) {
     const isOpaque = opaqueTypes.includes(action);
@@ -88,6 +88,12 @@ export class ActionResource<Type extends ResourceType = ResourceType> extends pu
       hideDiffs: [...(opts.hideDiffs ?? []), "applied", ...(isOpaque ? ["spec"] : [])],
       hooks: withStateCheck(opts.hooks),
     });
+    keepLoginsUntil(withoutDependency(this.urn));
+  }
+
+  /** The spec of the last successful run, as JSON. */
+  get appliedJson(): pulumi.Output<string | undefined> {
+    return this.applied.apply((output) => output && appliedJson(output));
   }
 }
 
@@ -115,10 +121,6 @@ export function reportWaiting(subject: string, result: pulumi.OutputInstance<Wai
   });
 }
 
-/** The SSH connections of the hooks. They are closed when idle, because the program ends only with an empty event loop. */
-const hooks = { ssh: new SshPool(), running: 0, idle: undefined as NodeJS.Timeout | undefined };
-const idleMs = 1000;
-
 const log: Scope["log"] = (level, text) =>
   void (level === "warning" ? pulumi.log.warn(text) : pulumi.log.info(text, undefined, undefined, true));
 
@@ -130,22 +132,14 @@ export async function runAction<Name extends ActionName>({
 }: ActionArgs<Name>): Promise<ResultOf<Name>> {
   const input = JSON.parse(await resolvedValue(pulumi.jsonStringify({ spec, secrets: secrets ?? {} })));
   const { run } = await loadAction(action);
-  clearTimeout(hooks.idle);
-  hooks.running += 1;
   try {
-    const scope = { signal: new AbortController().signal, ssh: hooks.ssh, log };
-    return (await inScope(scope, () =>
-      asCommand("pulumi up", () => run(input.spec, input.secrets)),
+    return (await withHookLogins((ssh) =>
+      inScope({ signal: new AbortController().signal, ssh, log }, () =>
+        asCommand("pulumi up", () => run(input.spec, input.secrets)),
+      ),
     )) as ResultOf<Name>;
   } catch (error) {
     throw new Error(sanitizeLines(messageOf(error)));
-  } finally {
-    hooks.running -= 1;
-    if (hooks.running === 0)
-      hooks.idle = setTimeout(() => {
-        void hooks.ssh.close();
-        hooks.ssh = new SshPool();
-      }, idleMs).unref();
   }
 }
 

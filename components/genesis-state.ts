@@ -128,7 +128,7 @@ function verifyInPreview(name: string, verification: ActionCall): pulumi.Resourc
 
 /** Reads the genesis record from the bootstrap action's original inputs, which `ignoreChanges` preserves. */
 function bootstrapValues<Values>(created: ActionResource): pulumi.Output<Values> {
-  return created.applied.apply((spec) => {
+  return created.appliedJson.apply((spec) => {
     if (spec === undefined)
       throw new Error("the network's bootstrap action in the state has no genesis record");
     return (JSON.parse(spec) as { readonly genesisSettings: Values }).genesisSettings;

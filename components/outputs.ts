@@ -31,6 +31,14 @@ export function resolvedValue<T>(output: pulumi.OutputInstance<T>): Promise<T> {
  * secret, and unknown values unknown.
  */
 export function withoutPropertyDependencies(props: pulumi.Inputs) {
+  return { inputs: detached(props), dependsOn: pulumi.output(props).apply((): pulumi.Resource[] => []) };
+}
+
+/**
+ * Returns inputs that a resource waits for, but whose sources the state does not list as its dependencies. Use it where
+ * `dependsOn` implies them: the URNs of the keys and certificates would be a sixth of the state.
+ */
+export function detached<T>(inputs: T): T {
   const detach = (value: unknown): unknown => {
     if (pulumi.Output.isInstance(value)) return detachOutput(value);
     if (value instanceof Promise) return value.then(detach);
@@ -38,10 +46,7 @@ export function withoutPropertyDependencies(props: pulumi.Inputs) {
     if (Object.getPrototypeOf(value ?? 0) !== Object.prototype) return value;
     return Object.fromEntries(Object.entries(Object(value)).map(([key, one]) => [key, detach(one)]));
   };
-  return {
-    inputs: detach(props) as pulumi.Inputs,
-    dependsOn: pulumi.output(props).apply((): pulumi.Resource[] => []),
-  };
+  return detach(inputs) as T;
 }
 
 async function detachOutput(output: pulumi.Output<unknown>): Promise<unknown> {

@@ -109,7 +109,7 @@ export function revision(
   const spec = { ...stores, revision: next.result };
   return {
     published: new ActionResource("revision-publish", { action: "index:PublishedRevision", spec }, opts),
-    isRecorded: next.applied.apply((applied = "") => applied.includes(record.digest)),
+    isRecorded: next.appliedJson.apply((applied = "") => applied.includes(record.digest)),
   };
 }
 

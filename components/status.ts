@@ -47,6 +47,6 @@ export class StatusRecords<Value extends object> {
 export async function specOf<Type extends ResourceType>(
   resource: ActionResource<Type>,
 ): Promise<SpecOf<Type> | undefined> {
-  const json = await withoutDependency(resource.applied);
+  const json = await withoutDependency(resource.appliedJson);
   return json === undefined ? undefined : JSON.parse(json);
 }

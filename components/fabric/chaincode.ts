@@ -7,7 +7,7 @@ import type { SharedDefinition } from "../../src/topology/fabric/state/specs.js"
 import { actionNamed, deployedFabric } from "../../src/topology/fabric/state/status.js";
 import type { Inputs } from "../action.js";
 import { ActionResource, reportWaiting } from "../action.js";
-import { defined } from "../outputs.js";
+import { defined, detached } from "../outputs.js";
 import type { ChannelMember, ChannelOperation, ChannelOrganization } from "./channel-operation.js";
 import { adminOf } from "./channel-operation.js";
 import { fabricNode } from "./locations.js";
@@ -67,9 +67,8 @@ export function commitChaincode(
   const { shared, records, committer } = deployment;
   const id = actionPrefix(planned);
   const members = organizations.map((member) => {
-    const { packageBase64 } = planned;
     const { rebuiltAt, healthGate } = member.running;
-    const spec = { peers: member.peers.map(fabricNode), packageId, packageBase64, rebuiltAt };
+    const spec = { peers: member.peers.map(fabricNode), packageId, package: planned.package, rebuiltAt };
     const action = `${id}-install-${member.organization.name}`;
     return { ...member, installed: asAdmin(action, "fabric:ChaincodePackage", member, spec, [healthGate]) };
   });
@@ -146,7 +145,7 @@ function release(
   const organizations = members
     .toSorted((a, b) => isSpare(b) - isSpare(a))
     .map(({ organization, adminContext, peers, installed, isAbsent }) => ({
-      adminContext,
+      adminContext: detached(adminContext),
       peers: peers.map(fabricNode),
       servers: served.filter(({ owner }) => owner === organization.name).map(({ server }) => server),
       installedAt: installed.result.apply((result) => result?.at),
@@ -154,7 +153,7 @@ function release(
     }));
   const chaincode = writtenDefinition(planned);
   const spec = { channel, chaincode, packageId, check, caller: committer.organization.name, organizations };
-  const secrets = Object.fromEntries(members.map(({ pki }) => [pki.mspId, adminOf(pki)]));
+  const secrets = Object.fromEntries(members.map(({ pki }) => [pki.mspId, detached(adminOf(pki))]));
   const dependsOn = [
     ...members.flatMap(({ installed, joined }) => [installed, joined]),
     ...served.map(({ ready }) => ready),
@@ -169,5 +168,5 @@ function release(
 
 /** Returns the connection details of an organisation's peers. */
 export function peersOf({ pki, peers }: ChannelMember) {
-  return { mspId: pki.mspId, tlsCaCertificate: pki.tlsCaBundle, peers: peers.map(fabricNode) };
+  return { mspId: pki.mspId, tlsCaCertificate: detached(pki.tlsCaBundle), peers: peers.map(fabricNode) };
 }

@@ -5,7 +5,7 @@ import { hasSystemChannel } from "../../src/protocols/fabric/consensus-traits.js
 import type { Status } from "../../src/state/status.js";
 import { recordedGenesisHash } from "../../src/topology/fabric/changes/history/known-channels.js";
 import type { AnchorRevisions } from "../../src/topology/fabric/changes/managed.js";
-import { channelHistory } from "../../src/topology/fabric/changes/summary/transactions.js";
+import { anchorsOf, channelHistory } from "../../src/topology/fabric/changes/summary/transactions.js";
 import { material } from "../../src/topology/fabric/plan/material.js";
 import type { PlanWithFabric } from "../../src/topology/fabric/plan/types.js";
 import type { ChannelOrderer, ConfigureChannelSpec } from "../../src/topology/fabric/state/specs.js";
@@ -14,10 +14,11 @@ import type { ActionArgs, Inputs } from "../action.js";
 import { ActionResource, reportWaiting, requiredResult, runCheck, runsOnce } from "../action.js";
 import type { DeploymentTarget } from "../deployment-target.js";
 import { currentMode, skipsNodes } from "../journal.js";
-import { defined, resolvedValue } from "../outputs.js";
+import { defined, detached, resolvedValue } from "../outputs.js";
 import { failRun } from "../run-error.js";
 import { keptRecords } from "../teardown.js";
 import { channelPreview } from "./channel-preview.js";
+import { type SetUpHooks, setUpHooks } from "./channel-set-up.js";
 import { genesisOf, withoutPartners } from "./genesis.js";
 import { adminDeadlineSeconds, endpointOf, relaysOf } from "./locations.js";
 import type { Organization } from "./organization.js";
@@ -69,18 +70,20 @@ export function channelConfiguration(
 ): {
   readonly configured: ActionResource<"fabric:ChannelConfig">;
   readonly genesisHash: pulumi.Output<string>;
+  readonly endSetUp: SetUpHooks["end"];
 } {
   const { plan, channel, kind, members, ordering, signers, after } = args;
   const planned = plan.networks.fabric.channels.find(({ name }) => name === channel);
   const invitation = planned?.invitation;
   const orderedBy = invitation && !planned.addOrderers ? [] : ordering.organizations;
-  const desired = genesisOf(plan, channel, orderedBy, members);
+  const genesis = genesisOf(plan, channel, orderedBy, members);
+  const desired = detached(genesis);
   const [owner] = invitation ? signers : orderedBy;
   if (!owner) throw new Error("no organisation runs an orderer");
-  const orderers = ordererInputs(plan, orderedBy);
+  const orderers = detached(ordererInputs(plan, orderedBy));
   const { first, genesisHash } = invitation
     ? { first: undefined, genesisHash: pulumi.output(invitation.genesisHash) }
-    : firstBlockOf(args, { desired: withoutPartners(desired), orderers, owner }, parent);
+    : firstBlockOf(args, { desired: withoutPartners(genesis), orderers, owner }, parent);
   const siblings = plan.networks.fabric.channels
     .filter(
       ({ name, partners }) => name !== channel && partners?.some((one) => planned?.partners?.includes(one)),
@@ -92,7 +95,7 @@ export function channelConfiguration(
     fabric: plan.networks.fabric,
     channel,
     kind,
-    desired,
+    desired: genesis,
     history,
     signers: signers.map(({ pki }) => pki.mspId),
     isNew: ordering.isNew,
@@ -117,12 +120,19 @@ export function channelConfiguration(
     relays: invitation && relaysOf(plan, signers, planned),
     deadlineSeconds: adminDeadlineSeconds,
   };
-  const secrets = {
+  const secrets = detached({
     ...(first ? { firstBlock: first.block } : {}),
     ...administrators(plan, owner, signers),
     nodes: signers.flatMap(nodeIdentities),
     clients: ordererAdmins(ordering.organizations),
-  };
+  });
+  const setUp = setUpHooks(
+    plan.networks.fabric,
+    ordering.previous,
+    channel,
+    { genesisHash, orderers, deadlineSeconds: adminDeadlineSeconds },
+    secrets,
+  );
   const restored = restoreConsenters(args, { spec, secrets }, orderers);
   const dependsOn: Promise<pulumi.Resource[]> = Promise.all([after, restored]).then(([done]) => [
     ordering.healthGate,
@@ -132,10 +142,10 @@ export function channelConfiguration(
     `${channel}-config`,
     { action: "fabric:ChannelConfig", spec, secrets },
     // It is unknown in a preview, which would list all its entries as deleted.
-    { parent, dependsOn, hooks, hideDiffs: ["spec.managed"] },
+    { parent, dependsOn, hooks: { ...hooks, afterCreate: setUp.begin }, hideDiffs: ["spec.managed"] },
   );
   reportWaiting(`channel ${channel}`, configured.result);
-  return { configured, genesisHash };
+  return { configured, genesisHash, endSetUp: setUp.end };
 }
 
 /** Returns the orderers that this update rebuilds to a deployed channel as soon as they run. That waits for no peer. */
@@ -182,7 +192,7 @@ function firstBlockOf(
             )
           : new ActionResource(
               `${channel}-genesis`,
-              { action: "fabric:GenesisBlock", spec: { genesis: desired } },
+              { action: "fabric:GenesisBlock", spec: { genesis: desired, anchors: firstAnchors(args) } },
               // The block contains the orderers' addresses, so it is generated only after the preflight has checked them.
               { ...frozen, dependsOn: [target.end] },
             ),
@@ -206,11 +216,22 @@ function firstBlockOf(
         orderers,
         deadlineSeconds: adminDeadlineSeconds,
       },
-      secrets: { sender: adminOf(owner.pki) },
+      secrets: { sender: detached(adminOf(owner.pki)) },
     },
     { parent, dependsOn: [ordering.healthGate], ...runsOnce },
   );
   return { first, genesisHash: requiredResult(pinned).apply(({ hash }) => hash) };
+}
+
+/** Returns the anchor peers of a channel's own organisations, by MSP ID. In block 0, they need no update each. */
+function firstAnchors({ plan, channel }: ChannelConfigurationArgs) {
+  const { organizations, channels } = plan.networks.fabric;
+  const planned = channels.find(({ name }) => name === channel);
+  return Object.fromEntries(
+    organizations.flatMap((one) =>
+      planned?.organizations.includes(one.name) ? [[one.mspId, anchorsOf(plan, planned, one)]] : [],
+    ),
+  );
 }
 
 /**

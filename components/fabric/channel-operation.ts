@@ -4,6 +4,7 @@ import type { PlannedOrganization } from "../../src/topology/fabric/plan/types.j
 import type { PlannedService } from "../../src/topology/plan/model/service.js";
 import type { ActionArgs, Inputs } from "../action.js";
 import { ActionResource } from "../action.js";
+import { detached } from "../outputs.js";
 import type { Quorum } from "../quorum/quorum.js";
 import type { AdminLocationInput } from "./locations.js";
 import type { OrganizationPki } from "./pki/organization-pki.js";
@@ -34,6 +35,7 @@ export type ChannelOperation = <Type extends ResourceType>(
   by: ChannelOrganization,
   spec: Inputs<Omit<SpecOf<Type>, "adminContext" | "channel">>,
   dependsOn: readonly pulumi.Resource[] | Promise<pulumi.Resource[]>,
+  beforeCreate?: pulumi.ResourceHook[],
 ) => ActionResource<Type>;
 
 /**
@@ -41,15 +43,19 @@ export type ChannelOperation = <Type extends ResourceType>(
  * organisation.
  */
 export function channelOperations(channel: string, parent: pulumi.Resource): ChannelOperation {
-  return (name, action, { pki, adminContext, isAbsent }, spec, dependsOn) =>
+  return (name, action, { pki, adminContext, isAbsent }, spec, dependsOn, beforeCreate = []) =>
     new ActionResource(
       name,
       {
         action,
-        spec: { adminContext, channel, ...spec, isAbsent },
-        secrets: adminOf(pki),
+        spec: { adminContext: detached(adminContext), channel, ...spec, isAbsent },
+        secrets: detached(adminOf(pki)),
       } as unknown as ActionArgs<typeof action>,
-      { parent, dependsOn: dependsOn instanceof Promise ? dependsOn : [...dependsOn] },
+      {
+        parent,
+        dependsOn: dependsOn instanceof Promise ? dependsOn : [...dependsOn],
+        hooks: { beforeCreate },
+      },
     );
 }
 

@@ -17,7 +17,7 @@ import type { JoinSpec } from "../../src/topology/fabric/state/specs.js";
 import { actionNamed, deployedFabric } from "../../src/topology/fabric/state/status.js";
 import { byName } from "../../src/topology/plan/names.js";
 import { ActionResource, type Inputs } from "../action.js";
-import { defined } from "../outputs.js";
+import { defined, detached } from "../outputs.js";
 import type { ChannelRollout } from "../quorum/channel-rollout.js";
 import { serviceReady } from "../service/ready.js";
 import { changes } from "../summary.js";
@@ -77,7 +77,7 @@ export class Channel extends pulumi.ComponentResource {
 
     const anchors = anchorRevisions(plan, channel, previous);
     const invited = channel.invitation && this.#joinByInvitation(channel.invitation);
-    const { configured, genesisHash } = this.#configure(anchors, invited ?? []);
+    const { configured, genesisHash, endSetUp } = this.#configure(anchors, invited ?? []);
     this.genesisHash = genesisHash;
     const record = records.channel(name, "application", configured);
     const members =
@@ -87,7 +87,7 @@ export class Channel extends pulumi.ComponentResource {
       );
     const anchored = this.#anchorPeers(members, anchors, configured);
     const chaincodes = this.#chaincodes(members, anchored);
-    this.smoke = this.#smokeTest(members, chaincodes, [anchored, record]);
+    this.smoke = this.#smokeTest(members, chaincodes, [anchored, record], endSetUp);
     this.registerOutputs({ members: channel.organizations, peers: channel.peers });
   }
 
@@ -185,7 +185,7 @@ export class Channel extends pulumi.ComponentResource {
       if (anchors.length === 0) continue;
       const revision = revisions[organization.name]?.revision;
       const spec = {
-        adminContext,
+        adminContext: detached(adminContext),
         channel: this.name,
         genesisHash: this.genesisHash,
         anchors,
@@ -194,7 +194,7 @@ export class Channel extends pulumi.ComponentResource {
       };
       last = new ActionResource(
         `${this.name}-anchors-${organization.name}`,
-        { action: "fabric:AnchorPeers", spec, secrets: adminOf(pki) },
+        { action: "fabric:AnchorPeers", spec, secrets: detached(adminOf(pki)) },
         { parent: this, dependsOn: [...members.map(({ joined }) => joined), last] },
       );
     }
@@ -236,6 +236,7 @@ export class Channel extends pulumi.ComponentResource {
     members: readonly JoinedOrganization[],
     chaincodes: readonly DeployedChaincode[],
     after: readonly pulumi.Resource[],
+    beforeCreate: pulumi.ResourceHook[],
   ): ActionResource {
     const organizations = this.#organizations;
     const hasPartners = isShared(this.#args.channel);
@@ -261,11 +262,12 @@ export class Channel extends pulumi.ComponentResource {
         return known.length === 0 ? undefined : Object.assign({}, ...known);
       }),
     };
-    return this.#asAdmin(`${this.name}-smoke`, "gate:SmokeTest", this.#first, spec, [
+    const dependsOn = [
       ...chaincodes.map(({ committed }) => committed),
       ...after,
       ...chaincodes.flatMap(({ record }) => record ?? []),
-    ]);
+    ];
+    return this.#asAdmin(`${this.name}-smoke`, "gate:SmokeTest", this.#first, spec, dependsOn, beforeCreate);
   }
 }
 

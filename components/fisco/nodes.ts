@@ -267,7 +267,7 @@ function committee(
   const listing = update.isBootstrapped
     ? [new pulumi.ResourceHook("fisco-committee-preview", list, { onDryRun: true })]
     : [];
-  const containers = healthGate.applied.apply((gate) => sha256(gate ?? ""));
+  const containers = healthGate.appliedJson.apply((gate) => sha256(gate ?? ""));
   return [
     new ActionResource(
       "fisco-committee",

@@ -5,10 +5,9 @@ import { actionServer } from "../../src/actions/gates/member.js";
 import type { PrepareServerSpec } from "../../src/actions/server/prepare.js";
 import type { Tier } from "../../src/config/enums.js";
 import type { Host } from "../../src/runtime/host.js";
-import { actionCommand } from "../../src/state/actions.js";
 import type { MirrorCa } from "../../src/topology/plan/context.js";
 import type { PlannedServer } from "../../src/topology/plan/model/server.js";
-import { ActionResource, commandOnDelete, withStateCheck } from "../action.js";
+import { ActionResource, commandOnDelete, runCheck, withStateCheck } from "../action.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import { withoutDependency } from "../outputs.js";
 import type { WithTeardown } from "../teardown.js";
@@ -70,11 +69,19 @@ export class Server extends pulumi.ComponentResource {
         }),
       }),
     );
+    // A hook needs no process and no login of its own.
+    const prepare = [
+      new pulumi.ResourceHook(`${name}-prepare`, () => runCheck({ action: "prepare-server", spec })),
+    ];
     // A local Command, because command.remote has no proxy command and would store a private key in the state.
     this.prepared = commandOnDelete(
       `${name}-prepare`,
-      { action: "release-server", create: actionCommand("prepare-server"), spec },
-      { parent: this, hooks: withStateCheck(), ...this.withTeardown },
+      { action: "release-server", spec },
+      {
+        parent: this,
+        hooks: withStateCheck({ beforeCreate: prepare, beforeUpdate: prepare }),
+        ...this.withTeardown,
+      },
     );
     const hostsFile =
       server.hosts &&

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { loadStack, readStackFile } from "../../src/config/load.js";
-import { genesisBlock } from "../../src/protocols/fabric/blocks/index.js";
+import { readBlock } from "../../src/protocols/fabric/blocks/index.js";
 import { raftChannel } from "../../src/protocols/fabric/blocks/testing/network.js";
 import { checkoutPath, root } from "../../src/runtime/checkout.js";
 import { storedAction } from "../../src/state/testing.js";
@@ -24,7 +24,6 @@ function raftPlan() {
 }
 
 test("the recipe includes the genesis block, the anchor peer updates and the operator's certificate", async () => {
-  const block = genesisBlock(raftChannel, { timestamp: new Date(0), nonce: Buffer.alloc(24) });
   const resource = (name: string, outputs: Readonly<Record<string, string>>) => ({
     urn: `urn:pulumi:bench6::consortium::x::${name}`,
     type: "x",
@@ -36,18 +35,16 @@ test("the recipe includes the genesis block, the anchor peer updates and the ope
     await writeRaft(
       folder,
       [
-        storedAction(
-          "fabric:GenesisBlock",
-          {},
-          { block: Buffer.from(block).toString("base64") },
-          "mychannel-genesis",
-        ),
+        storedAction("fabric:GenesisBlock", { genesis: raftChannel }, {}, "mychannel-genesis"),
         resource("OrdererOrg-operator-cert", { certPem: "CERTIFICATE" }),
         resource("OrdererOrg-operator-key", { privateKeyPem: "KEY" }),
       ],
       raftPlan(),
     );
-    expect(readFileSync(join(folder, "admin/channel.block")).equals(block)).toBe(true);
+    expect(readBlock(readFileSync(join(folder, "admin/channel.block")))).toMatchObject({
+      number: 0,
+      channel: raftChannel.channel,
+    });
     expect(readdirSync(join(folder, "admin")).sort()).toEqual([
       "Org1MSP.anchors.tx",
       "Org5MSP.anchors.tx",

@@ -1,7 +1,10 @@
+import { randomBytes } from "node:crypto";
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { z } from "zod";
-import { anchorUpdate, signedUpdate } from "../../src/protocols/fabric/blocks/index.js";
+import type { GenesisSpec } from "../../src/actions/fabric/specs.js";
+import { anchorUpdate, genesisBlock, signedUpdate } from "../../src/protocols/fabric/blocks/index.js";
+import { appliedJson } from "../../src/state/applied.js";
 import type { StateResource } from "../../src/state/resources.js";
 import { nameIn, revealSecrets } from "../../src/state/resources.js";
 import type { Plan } from "../../src/topology/plan/model/plan.js";
@@ -22,10 +25,9 @@ export async function writeRaft(
     const found = resources.find(({ urn }) => nameIn(urn) === name)?.outputs;
     return z.string().parse((revealSecrets(found) as Readonly<Record<string, unknown>> | undefined)?.[key]);
   };
-  const created = z
-    .object({ block: z.base64() })
-    .parse(resources.find(({ urn }) => nameIn(urn) === `${channel.name}-genesis`)?.outputs?.result);
-  const block = Buffer.from(created.block, "base64");
+  // The stack's own block has the anchor peers, which a script usually sets with an update.
+  const { genesis } = JSON.parse(appliedJson(output(`${channel.name}-genesis`, "applied"))) as GenesisSpec;
+  const block = genesisBlock(genesis, { timestamp: new Date(), nonce: randomBytes(24) });
   await writeFile(join(folder, "admin", "channel.block"), block);
   for (const { mspId, anchors } of fabric.organizations.filter(({ name }) =>
     channel.organizations.includes(name),

@@ -19,6 +19,7 @@ import { sha256 } from "../../src/protocols/formats/sha256.js";
 import { cachePath } from "../../src/runtime/checkout.js";
 import type { StateExport } from "../../src/state/export.js";
 import { revealSecrets } from "../../src/state/resources.js";
+import { chaincodePackage } from "../../src/topology/fabric/plan/chaincode/package.js";
 import type { Plan } from "../../src/topology/plan/model/plan.js";
 import type { LabStack } from "../../test/e2e/support/stack.js";
 import type { Inventory } from "../lab/inventory.js";
@@ -240,7 +241,7 @@ async function writeAdmin(folder: string, stack: LabStack, plan: Plan): Promise<
   const [chaincode] = (plan.networks.fabric?.channels ?? []).flatMap((channel) => channel.chaincodes);
   if (!chaincode) throw new Error("the stack has no chaincode");
   await writeFile(join(folder, "orderer-tls-ca.pem"), orderers.tlsCaCertificate);
-  await writeFile(join(folder, "mycc.tgz"), Buffer.from(chaincode.packageBase64, "base64"));
+  await writeFile(join(folder, "mycc.tgz"), chaincodePackage(chaincode.package).bytes);
   await writeFile(
     join(folder, "addresses.sh"),
     [

@@ -4,6 +4,7 @@ import type { Action } from "../actions/action.js";
 import { actions } from "../actions/registry.js";
 import { sleep } from "../runtime/poll.js";
 import { logProgress, scopedCache } from "../runtime/scope.js";
+import { appliedOutput } from "../state/applied.js";
 import { Resources } from "./resources.js";
 
 const urn = "urn:pulumi:prod::p::consortium:fabric:Channel$consortium:fabric:ChannelConfig::ch";
@@ -12,7 +13,7 @@ const secret = (value: unknown) => ({
   value,
 });
 const inputs = { spec: { batch: 10 }, secrets: secret('{"key":"CANARY"}') };
-const outputs = { applied: '{"batch":10}', result: { revision: 1 } };
+const outputs = { applied: appliedOutput('{"batch":10}'), result: { revision: 1 } };
 
 function providerOf(action: Partial<Action<unknown, unknown>>) {
   vi.spyOn(actions, "fabric:ChannelConfig").mockResolvedValue(action as never);
@@ -27,7 +28,7 @@ afterEach(() => void vi.restoreAllMocks());
 test("an action gets the secrets and the previous result, and the outputs have no secret", async () => {
   const run = vi.fn(async () => ({ revision: 2, waiting: undefined }));
   expect(await providerOf({ run }).resources.apply(urn, inputs, outputs)).toStrictEqual({
-    applied: '{"batch":10}',
+    applied: appliedOutput('{"batch":10}'),
     result: { revision: 2 },
   });
   expect(run).toHaveBeenCalledWith({ batch: 10 }, { key: "CANARY" }, { revision: 1 });
@@ -40,7 +41,7 @@ test.each([secret("CANARY"), { nested: [secret("CANARY")] }])(
 
 test("a preview knows the applied spec only if no part of it is unknown", () => {
   const { resources } = providerOf({});
-  expect(resources.preview(inputs)).toEqual({ applied: '{"batch":10}' });
+  expect(resources.preview(inputs)).toEqual({ applied: appliedOutput('{"batch":10}') });
   expect(resources.preview({ spec: { id: "04da6b54-80e4-46f7-96ec-b56ff0331ba9" } })).toEqual({});
 });
 

@@ -2,7 +2,7 @@
  * The lifecycle of all resource types. Create and update run the type's action; delete changes nothing on the network.
  *
  * Inputs: `spec`, as an object or as JSON, and `secrets`, as secret JSON.
- * Outputs: `result`; `applied`, the spec as JSON, because a program can read only outputs; and after a refresh, `observed`.
+ * Outputs: `result`; `applied`, the compressed spec; and after a refresh, `observed`.
  */
 
 import { setMaxListeners } from "node:events";
@@ -15,6 +15,7 @@ import { inScope, type Scope } from "../runtime/scope.js";
 import { messageOf } from "../runtime/ssh/errors.js";
 import { SshPool } from "../runtime/ssh/pool.js";
 import { waitingIn } from "../state/actions.js";
+import { appliedOutput } from "../state/applied.js";
 
 /** A resource's inputs or outputs in the engine's wire form. */
 export type Properties = Readonly<Record<string, unknown>>;
@@ -63,18 +64,18 @@ export class Resources {
 
   /** Returns the outputs that are known in a preview. */
   preview(inputs: Properties): Properties {
-    const applied = specJson(inputs);
-    return applied.includes(unknownValue) ? {} : { applied };
+    const json = specJson(inputs);
+    return json.includes(unknownValue) ? {} : { applied: appliedOutput(json) };
   }
 
   /** Creates or updates a resource. @param previous its outputs before an update @throws the action's error */
   async apply(urn: string, inputs: Properties, previous: Properties = {}): Promise<Properties> {
     const action = await actionOf(urn);
-    const applied = specJson(inputs);
+    const json = specJson(inputs);
     const result = await this.#inScope(urn, this.#cancelled.signal, () =>
-      asCommand("pulumi up", () => action.run(JSON.parse(applied), secretsIn(inputs), previous.result)),
+      asCommand("pulumi up", () => action.run(JSON.parse(json), secretsIn(inputs), previous.result)),
     );
-    return { applied, result: JSON.parse(JSON.stringify(result ?? {})) };
+    return { applied: appliedOutput(json), result: JSON.parse(JSON.stringify(result ?? {})) };
   }
 
   /**

@@ -3,6 +3,7 @@
 import { gunzipSync } from "node:zlib";
 import type { z } from "zod";
 import { actionCommand, type StoredAction, type Waiting } from "./actions.js";
+import { appliedJson } from "./applied.js";
 import { damaged, type RecordKind, recordName } from "./records.js";
 import { nameIn, ofType, type State, type StateResource } from "./resources.js";
 
@@ -85,7 +86,7 @@ export function readActions<Spec, Result = Waiting>(
       spec: validated(
         name,
         schema,
-        parseJson(name, () => outputs?.applied),
+        parseJson(name, () => appliedJson(String(outputs?.applied))),
       ),
       result: (outputs?.result ?? {}) as Result,
       ...(isForgotten && { isForgotten }),

@@ -30,7 +30,7 @@ import { diskFull } from "./scenarios/disk-full.js";
 import { brokerDisksLost, raftOrdererMoved, serverReplaced } from "./scenarios/disk-lost.js";
 import { localRepairs, releaseFailed } from "./scenarios/drills.js";
 import { expiredWithLostDisk, kafkaExpired, podsExpired } from "./scenarios/expired.js";
-import { killFirstUp } from "./scenarios/kill-first-up.js";
+import { killFirstUp, setUpKilled } from "./scenarios/kill-first-up.js";
 import { alarmsRaised } from "./scenarios/kubernetes/alarms.js";
 import { imagesChanged, kafkaInPods } from "./scenarios/kubernetes/changed.js";
 import { drainScenarios } from "./scenarios/kubernetes/drained.js";
@@ -73,6 +73,7 @@ import { wefePartners } from "./scenarios/wefe-partners.js";
 /** All scenarios in execution order. */
 export const scenarios: readonly Scenario[] = [
   killFirstUp,
+  setUpKilled,
   diskFull,
   brokerDisksLost,
   quorumCheck,

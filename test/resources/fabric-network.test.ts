@@ -104,6 +104,11 @@ describe("a container", () => {
     expect(named(phase).dependsOn).toContain(after);
   });
 
+  test("of a chaincode is committed before the channel gets the stack file's batch timeout", () => {
+    expect(named("mychannel-smoke").beforeCreate).toEqual(["current-state", "mychannel-set-up-end"]);
+    expect(named("mychannel-smoke").dependsOn).toContain("mychannel-mycc-commit");
+  });
+
   test("of a new network's peer does not wait for the orderers", () => {
     expect(named("peers-Org5-ready").dependsOn).not.toContain("orderers-healthy");
   });

@@ -2,6 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { MockMonitor } from "@pulumi/pulumi/runtime/mocks.js";
 import { plainSecrets } from "../../src/config/secrets.js";
 import { sha256 } from "../../src/protocols/formats/sha256.js";
+import { appliedOutput } from "../../src/state/applied.js";
 import { testRsaKey } from "./rsa-key.js";
 
 /** A resource as the program registered it. */
@@ -100,7 +101,10 @@ export function mockOutputs(
       // As the provider does.
       if (isSecret(inputs.spec)) throw new Error(`the spec of ${name} contains a secret`);
       const applied = typeof inputs.spec === "string" ? inputs.spec : JSON.stringify(inputs.spec);
-      return { applied, result: { block: "R0VORVNJUw==", timestampMs: 1_772_323_200_000 } };
+      return {
+        applied: appliedOutput(applied),
+        result: { block: "R0VORVNJUw==", timestampMs: 1_772_323_200_000 },
+      };
     }
   }
 }

@@ -10,10 +10,10 @@ command:local:Command:
   orderer3.example.com-quorum-check: 7088199c0a8ba93b
   peer0.org1.example.com-quorum-check: cd5c3faf59572936
   records-check: 90e8cdfba696191d
-  s1-prepare: 3d6a4591ef1aa384
-  s2-prepare: e793c6724ed3c5db
-  s3-prepare: 95260d0d3171d778
-  s4-prepare: bcd879d6be7db596
+  s1-prepare: 145d52c292b528ea
+  s2-prepare: d66bb748c8d831fd
+  s3-prepare: cf0e26cc34faf74e
+  s4-prepare: d0cc1bba2e926d48
 consortium:fabric:AnchorPeers:
   mychannel-anchors-Org1: 8d38bf9ecdbb162f
   mychannel-anchors-Org5: 90788962e350d32d
@@ -23,8 +23,8 @@ consortium:fabric:ChaincodeApproval:
 consortium:fabric:ChaincodeDefinition:
   mychannel-mycc-commit: 46ca1d1ab2ce48dc
 consortium:fabric:ChaincodePackage:
-  mychannel-mycc-install-Org1: 5570e4e7ed0e8cb2
-  mychannel-mycc-install-Org5: c223db2ad31d5428
+  mychannel-mycc-install-Org1: 7e5a32cfbe3ff3bb
+  mychannel-mycc-install-Org5: c673a17d35d6b604
 consortium:fabric:ChaincodeRelease:
   mychannel-mycc-release: dc6e307a426aab7a
 consortium:fabric:ChannelConfig:
@@ -33,7 +33,7 @@ consortium:fabric:ChannelMembership:
   mychannel-join-Org1: a0ddef4f3e25da56
   mychannel-join-Org5: d30c3ecfd7593f1c
 consortium:fabric:GenesisBlock:
-  mychannel-genesis: b8cb5a3e9da3aa56
+  mychannel-genesis: 5d5a9c26dbc9065a
 consortium:fabric:GenesisHash:
   mychannel-genesis-hash: 5745cac13bf4c026
 consortium:fabric:GenesisRecord:
@@ -42,8 +42,8 @@ consortium:fabric:ManagedSettings:
   mychannel-managed: 564ba0ffe9d34f7a
 consortium:gate:Healthy:
   orderers-healthy: 82b076c892afb169
-  peers-Org1-healthy: 1d8c7bffb4e93146
-  peers-Org5-healthy: 019d2b3dace7ac48
+  peers-Org1-healthy: a21725dceda20d35
+  peers-Org5-healthy: bc49c9374aeeee0e
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: 59b7cad628f11a38
   foo27.org5.example.com-in-sync: 37df4c771bc9f60c
@@ -53,11 +53,11 @@ consortium:gate:InSync:
   orderer3.example.com-in-sync: e3bf40d831ebd6cb
   peer0.org1.example.com-in-sync: 2605a76e7e1f44d6
 consortium:gate:Preflight:
-  preflight: b9eacacef5ea66b5
+  preflight: 5052eaa5f693c2d6
 consortium:gate:Ready:
   orderers-ready: 731cd1e32aad4202
-  peers-Org1-ready: 124772124149b9d4
-  peers-Org5-ready: 7b49997312688a85
+  peers-Org1-ready: 6c42c3accbc4708b
+  peers-Org5-ready: 66579065b27e7a5b
 consortium:gate:Registry:
   images-registry-ready: 8daf8f7e6acac977
 consortium:gate:Service:
@@ -80,8 +80,8 @@ consortium:server:HostsFile:
   s3-hosts: f930ed465a4869a7
   s4-hosts: c6b88f1b595b6b47
 docker:index/container:Container:
-  bft-bar.org5.example.com: 9ae9400a486bdfc2 spec ee911e18805ac3da
-  bft-foo27.org5.example.com: 0a6375958f9eaeea spec 69d0f781030bcd33
+  bft-bar.org5.example.com: 8c5a3917077cef54 spec 1fb73da8d6bbae85
+  bft-foo27.org5.example.com: 6d8d3f058e50c6c0 spec 45ac8c54a1a3380e
   bft-mycc-23664-mychannel-bar.org5.example.com: 949c044381074ab8 spec becc927847a9ebf3
   bft-mycc-23664-mychannel-foo27.org5.example.com: 9c5a56459109b832 spec 4067054ee0c61771
   bft-mycc-23664-mychannel-peer0.org1.example.com: d19db404402915e1 spec abecdd1e30a1f491
@@ -89,7 +89,7 @@ docker:index/container:Container:
   bft-orderer1.example.com: 602aea552d632bc8 spec 3acedf7db0818c50
   bft-orderer2.example.com: 4fdee44e9700c30a spec 3a4e9359e75882ff
   bft-orderer3.example.com: 1f8a6114c24335ad spec 203b2a8eeceb8cf7
-  bft-peer0.org1.example.com: 4d5b2cfebac8d246 spec 271b4f9e26263258
+  bft-peer0.org1.example.com: d8c800c8bd40fb15 spec 2895ec949a08722a
   bft-registry: a83f058e8682faf0 spec aceaeac6a8b09303
 docker:index/network:Network:
   bft-chaincode-on-s1: 2c622b328c02e461

@@ -9,10 +9,10 @@ command:local:Command:
   orderer2.example.com-quorum-check: b9dafbfea725b0b2
   peer0.org1.example.com-quorum-check: 59703b3190bec9b4
   records-check: 3ed509d02c9f0fde
-  s1-prepare: 1265019dcd63ebbd
-  s2-prepare: e90283bf4237286c
-  s3-prepare: 6ee3d906dbdb0baf
-  s4-prepare: b81de6d7dab3fe9f
+  s1-prepare: 16cafaeceee3a0f3
+  s2-prepare: b147f93dfdc6341f
+  s3-prepare: 60cc6aa55ef2df52
+  s4-prepare: 10ced679e2c81ba8
 consortium:fabric:AnchorPeers:
   mychannel-anchors-Org1: 2a2227de74068c15
   mychannel-anchors-Org5: 2f96182910639ba6
@@ -22,8 +22,8 @@ consortium:fabric:ChaincodeApproval:
 consortium:fabric:ChaincodeDefinition:
   mychannel-mycc-commit: cf8f32bf6dabe09a
 consortium:fabric:ChaincodePackage:
-  mychannel-mycc-install-Org1: 57c446f899b7d852
-  mychannel-mycc-install-Org5: a7d1ae9d3daf1596
+  mychannel-mycc-install-Org1: 6c2d515e88e1e029
+  mychannel-mycc-install-Org5: 1f1c6d252fce71e7
 consortium:fabric:ChaincodeRelease:
   mychannel-mycc-release: a31ae05d588ac38c
 consortium:fabric:ChannelConfig:
@@ -32,7 +32,7 @@ consortium:fabric:ChannelMembership:
   mychannel-join-Org1: fb6b822687041156
   mychannel-join-Org5: 5f7caccaafc4461c
 consortium:fabric:GenesisBlock:
-  mychannel-genesis: fa67c5e3fca84c9d
+  mychannel-genesis: d51e3b250e119379
 consortium:fabric:GenesisHash:
   mychannel-genesis-hash: 74e70e189380a74b
 consortium:fabric:GenesisRecord:
@@ -41,8 +41,8 @@ consortium:fabric:ManagedSettings:
   mychannel-managed: 86fb006c2afcb255
 consortium:gate:Healthy:
   orderers-healthy: e2247e17c7a42950
-  peers-Org1-healthy: 45407ce46d852620
-  peers-Org5-healthy: 5e33bb5045695ef8
+  peers-Org1-healthy: 263659bce0460a2b
+  peers-Org5-healthy: f5868b5ff35b6fb9
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: e8ac34b7aa1dfccd
   foo27.org5.example.com-in-sync: 72148dd30e1b2872
@@ -51,11 +51,11 @@ consortium:gate:InSync:
   orderer2.example.com-in-sync: e04213af6814b4c3
   peer0.org1.example.com-in-sync: 514e7002170aa5e3
 consortium:gate:Preflight:
-  preflight: 33e2fa3e29f6e3d3
+  preflight: 19a0fbf0d68a4ce0
 consortium:gate:Ready:
   orderers-ready: db80c740c64d463b
-  peers-Org1-ready: 800b6383982e42da
-  peers-Org5-ready: abcc4e6442e29062
+  peers-Org1-ready: fe7c8a787c64f4da
+  peers-Org5-ready: 08039dd1794a0fc9
 consortium:gate:Registry:
   images-registry-ready: 6a85ef0cac3bbaec
 consortium:gate:Service:
@@ -78,15 +78,15 @@ consortium:server:HostsFile:
   s3-hosts: fb6f9e72dc7132a1
   s4-hosts: ef3d15a791a58d35
 docker:index/container:Container:
-  dev-bar.org5.example.com: 5a0e087e6ece33ff spec 0182b94309473de1
-  dev-foo27.org5.example.com: 905cc230a4aa9bdf spec 5ca52007b3f1dc94
+  dev-bar.org5.example.com: edd212158f2ba3cd spec 50eb9d086be99a51
+  dev-foo27.org5.example.com: 7dc93c3bc782061b spec 1ce8b67999d78422
   dev-mycc-23664-mychannel-bar.org5.example.com: c422ddaea6d4f9e4 spec 24cb23911b867b5a
   dev-mycc-23664-mychannel-foo27.org5.example.com: 8e1e17dcb115be3b spec d2ffdd514a18d367
   dev-mycc-23664-mychannel-peer0.org1.example.com: a8d1282c345a6d31 spec 1efc4ea07b756ead
   dev-orderer0.example.com: 275c28e50e7351e2 spec 254ac85d21b6a47f
   dev-orderer1.example.com: 1e3a51af928ae031 spec fd9d3196e1424655
   dev-orderer2.example.com: 37d4c44f793bd529 spec 13801ae8e46168eb
-  dev-peer0.org1.example.com: cebd4ad24b4e7f47 spec c0880a6358ead1ae
+  dev-peer0.org1.example.com: 8176a52e58ef25f0 spec bc6218d6f8d02d20
   dev-registry: a3bf7acea3e3ff4e spec b9d8a181f90f7624
 docker:index/network:Network:
   dev-chaincode-on-s2: 64de3d4c8fdc52ff

@@ -1,16 +1,16 @@
 command:local:Command:
-  a1-prepare: 27a521facb06d10e
-  a2-prepare: cc662752857fab66
+  a1-prepare: cf341d3d86011972
+  a2-prepare: c8a1d008327f360c
   auditor0-quorum-check: 0def166a93920042
   auditor1-quorum-check: 2d9b2c4c75256dae
-  b1-prepare: 265ddd35e64b12fb
-  b2-prepare: 2ed1c3877474ec75
+  b1-prepare: 4b543bb09ccccab5
+  b2-prepare: 93d4d0b3c0ca5125
   bank0-quorum-check: d26689e3e96bc329
   bank1-quorum-check: 87d7df65eeed3b28
-  c1-prepare: 6074f36154e18e51
-  c2-prepare: cdd434fd978c208e
-  d1-prepare: 7e99bc25c96818fc
-  d2-prepare: 6b391cb9d2924c88
+  c1-prepare: 7f0cef307e784d5b
+  c2-prepare: 3fda60c2c912131b
+  d1-prepare: 2098997b491a6da5
+  d2-prepare: f5e91b38f7e71751
   destroy-check: c31e9699e51d3866
   exchange0-quorum-check: 3d333480f32b3a35
   exchange1-quorum-check: 044835bcffdbf408

@@ -1,8 +1,8 @@
 command:local:Command:
-  a1-prepare: fc54dd4f51e830fc
-  a2-prepare: 65a1fd07b603f04f
-  a3-prepare: 371952791fefd9b0
-  a4-prepare: 1ac174092740ac7f
+  a1-prepare: 8f0e1ef49730a002
+  a2-prepare: 537e89e52771c181
+  a3-prepare: 903f503b5a275e39
+  a4-prepare: 9d480022e56fdd07
   data-check: badef56b54aff021
   destroy-check: cbfe162c71c664a6
   network-teardown: 1cae543cb1132ad9

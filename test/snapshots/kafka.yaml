@@ -1,8 +1,8 @@
 command:local:Command:
-  b1-prepare: 7c8b034aa72ae618
-  b2-prepare: 7529352de5684db0
-  b3-prepare: 5291c33e794dac4a
-  b4-prepare: 1f1b42256e447a21
+  b1-prepare: 9898805ef9b04437
+  b2-prepare: 185347307508242a
+  b3-prepare: d6a7113beae76b96
+  b4-prepare: ddeafa18df88b1ef
   bar.org5.example.com-quorum-check: a2717ea009b39f65
   data-check: be93a6fcb8a3c791
   destroy-check: f7b0834243550318
@@ -29,8 +29,8 @@ consortium:fabric:ChaincodeApproval:
 consortium:fabric:ChaincodeDefinition:
   mychannel-mycc-commit: 5e5fa24cafdb5d0a
 consortium:fabric:ChaincodePackage:
-  mychannel-mycc-install-Org1: 9ce11c3df43c9b4b
-  mychannel-mycc-install-Org5: e8d3e3889d53bd27
+  mychannel-mycc-install-Org1: 8c4a27c900550ce3
+  mychannel-mycc-install-Org5: 9106cf3d46f37e26
 consortium:fabric:ChaincodeRelease:
   mychannel-mycc-release: bd5d2d0c6e6dce4c
 consortium:fabric:ChannelConfig:
@@ -54,8 +54,8 @@ consortium:fabric:ManagedSettings:
 consortium:gate:Healthy:
   kafka-healthy: 7495ca8cf5b7b042
   orderers-healthy: aeebbb9da035dca0
-  peers-Org1-healthy: a769f9b446b627d8
-  peers-Org5-healthy: 5534c0ff91275644
+  peers-Org1-healthy: 8700560a07ff16af
+  peers-Org5-healthy: 0805e2c5591642ca
   zookeeper-healthy: a20d309236536eff
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: 2b5a17e54f5b573b
@@ -72,12 +72,12 @@ consortium:gate:InSync:
   zookeeper2-in-sync: 622d611c44884bee
   zookeeper3-in-sync: 2a681581ceb5e16e
 consortium:gate:Preflight:
-  preflight: 3678ebc64d4a645b
+  preflight: 377291769d54cdae
 consortium:gate:Ready:
   kafka-ready: 1402bbddeaf0712a
   orderers-ready: 55dca6d522c9b2de
-  peers-Org1-ready: 12d854ed363f1de4
-  peers-Org5-ready: 39dc48e2bf67b8bb
+  peers-Org1-ready: d723a1a4b734fb07
+  peers-Org5-ready: 54924dcded17180b
   zookeeper-ready: 2b80eb7c1b63a7c4
 consortium:gate:Registry:
   images-registry-ready: 43395c14326b600b
@@ -96,8 +96,8 @@ consortium:index:PublishedRevision:
 consortium:index:Revision:
   revision: 14f1294acff7a3ce
 docker:index/container:Container:
-  kafka-bar.org5.example.com: eb2b0a54bb570257 spec ca873ac614ae2603
-  kafka-foo27.org5.example.com: ea3a9f27faee9bc1 spec 688f6fcc8795ecaf
+  kafka-bar.org5.example.com: 06570c2328386041 spec 894a9c6072430f00
+  kafka-foo27.org5.example.com: 5fe4e50abec05675 spec d23697c16e6373e7
   kafka-kafka1: 1686f347712dc208 spec 8181e5a6b25a9685
   kafka-kafka2: 8cb7c9fc19d6db07 spec 57c73665c9619ee7
   kafka-kafka3: 3e258f8c038ecafd spec dd7c5047e4233caa
@@ -108,7 +108,7 @@ docker:index/container:Container:
   kafka-orderer0.example.com: ac753690388f4de5 spec f5031561a28de986
   kafka-orderer1.example.com: 6ff7a55ab5429446 spec a420502f104e209c
   kafka-orderer2.example.com: 0758352f4e91f297 spec c91e59bea04a4a7c
-  kafka-peer0.org1.example.com: af370edc228ec0d8 spec d8511c6ee1ca1033
+  kafka-peer0.org1.example.com: f4d9d3ed948d1483 spec 7573669567c7c461
   kafka-registry: c63c02b51afed428 spec 9c66c1b50ddbb18e
   kafka-zookeeper1: dc7e2ce1e7daffc3 spec a29cfea3305f7321
   kafka-zookeeper2: 74e6c83a05a39916 spec 457798d61bc74e3c

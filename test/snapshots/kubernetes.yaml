@@ -18,8 +18,8 @@ consortium:fabric:ChaincodeApproval:
 consortium:fabric:ChaincodeDefinition:
   mychannel-mycc-commit: 35ac6f118e6d11fc
 consortium:fabric:ChaincodePackage:
-  mychannel-mycc-install-Org1: 1f9e082a0c59a95c
-  mychannel-mycc-install-Org5: 68c22d55183bb770
+  mychannel-mycc-install-Org1: 6dd594efaa711306
+  mychannel-mycc-install-Org5: 1b66e21bcba8ef3f
 consortium:fabric:ChaincodeRelease:
   mychannel-mycc-release: 7bc56e1f977b716d
 consortium:fabric:ChannelConfig:
@@ -28,7 +28,7 @@ consortium:fabric:ChannelMembership:
   mychannel-join-Org1: d83de4d09b8f2863
   mychannel-join-Org5: d10539af1a840ab1
 consortium:fabric:GenesisBlock:
-  mychannel-genesis: 1e8f82abbc24a0d3
+  mychannel-genesis: b607b867225cdb54
 consortium:fabric:GenesisHash:
   mychannel-genesis-hash: bc8c3a443492ac4c
 consortium:fabric:GenesisRecord:
@@ -36,11 +36,11 @@ consortium:fabric:GenesisRecord:
 consortium:fabric:ManagedSettings:
   mychannel-managed: a7197eb2cb11f0bc
 consortium:gate:ClusterPreflight:
-  preflight: 89d622a69bcad3cf
+  preflight: 6327bcdee7636f8c
 consortium:gate:Healthy:
   orderers-healthy: 2ec4645cd3979a0f
-  peers-Org1-healthy: fdc47cf3b6b789fa
-  peers-Org5-healthy: a54cb33f3d97fb76
+  peers-Org1-healthy: 800e160014f053bb
+  peers-Org5-healthy: f0a2198e6617d1ba
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: d04d949cc1cc8155
   foo27.org5.example.com-in-sync: d9961239015e7eaf
@@ -50,8 +50,8 @@ consortium:gate:InSync:
   peer0.org1.example.com-in-sync: 6318b97854921e4a
 consortium:gate:Ready:
   orderers-ready: 37408baae0d15ca2
-  peers-Org1-ready: 63d2ccbb97a2ab6f
-  peers-Org5-ready: 022ff7fba9829920
+  peers-Org1-ready: ca6756cb8f90695d
+  peers-Org5-ready: 051268bdb60e7a5f
 consortium:gate:Service:
   exporter-ready: b9b066f36ce2e718
   mycc-23664-mychannel-bar.org5.example.com-ready: 801692eb373be2c7
@@ -64,24 +64,24 @@ consortium:index:PublishedRevision:
 consortium:index:Revision:
   revision: 57dc1e3c74dc0455
 consortium:kubernetes:PodRevision:
-  bar.org5.example.com-pod: 00008d6451bfc94b
-  foo27.org5.example.com-pod: 3f62d051ea199802
+  bar.org5.example.com-pod: 0d7b5a791828d12c
+  foo27.org5.example.com-pod: 8d0c0213a17f64f4
   orderer0.example.com-pod: 8a7654e314d017af
   orderer1.example.com-pod: a109f1f51487b031
   orderer2.example.com-pod: f141106451f53f84
-  peer0.org1.example.com-pod: 0558ac38948ff643
+  peer0.org1.example.com-pod: b1582fcf9495888f
 kubernetes:apps/v1:Deployment:
   bar-org5-example-com-23664: 41d40a01b00324df
   exporter: b02082ec890c11b3
   foo27-org5-example-com-23664: ff6cd91145ed0f8a
   peer0-org1-example-com-23664: c5c106a3669857a8
 kubernetes:apps/v1:StatefulSet:
-  bar-org5-example-com: 5bdf2433c78904d7
-  foo27-org5-example-com: 537093bae4ad728e
+  bar-org5-example-com: 37edcdd1ed6ee37d
+  foo27-org5-example-com: 1e6f1dd137071b93
   orderer0-example-com: 354745c0a32b1bbb
   orderer1-example-com: 043433280f613eba
   orderer2-example-com: 1266051cfaa70581
-  peer0-org1-example-com: c17a929e4def32e7
+  peer0-org1-example-com: 268022d0e375cbaa
 kubernetes:core/v1:Namespace:
   namespace: 7ae5ffa44d1ba857
 kubernetes:core/v1:PersistentVolumeClaim:
@@ -146,13 +146,13 @@ pulumi:index:Stash:
 pulumi:providers:kubernetes:
   cluster: e550a6fbf3181d95
 random:index/randomId:RandomId:
-  bar-org5-example-com-revision: c90378c53c12e5d1
+  bar-org5-example-com-revision: beec9afee9a69139
   fabric-id: f81e1c90af57c961
-  foo27-org5-example-com-revision: 87e5a9894785e64f
+  foo27-org5-example-com-revision: bd33166f6e342354
   orderer0-example-com-revision: 8d0ccecca3f8fca6
   orderer1-example-com-revision: dcaf712226c8e590
   orderer2-example-com-revision: 86da9b2cde6dd089
-  peer0-org1-example-com-revision: 3b76f40f1d9a6a59
+  peer0-org1-example-com-revision: 40bda2be0bc5ff93
 tls:index/certRequest:CertRequest:
   Admin@example.com-request: 465e57a9dce86f2b
   Admin@org1.example.com-request: b8a1799997eab104

@@ -4,28 +4,28 @@ command:local:Command:
   destroy-check: 01a45665a2c169d6
   fabric-teardown: e53e3eb0ae3c30e6
   foo27.org5.example.com-quorum-check: 047055c95164f3fb
-  k1-prepare: 371cd68db0e830cd
-  k2-prepare: 852ff3cb733b77f6
-  k3-prepare: 7ab2c8c5d22d218f
-  k4-prepare: 13a17280de6af4dd
+  k1-prepare: 88b07443cc08a055
+  k2-prepare: 7fbdc65c932b6a49
+  k3-prepare: 70ee9987239b0b87
+  k4-prepare: cb0a329b3d442a4e
   kafka1-quorum-check: 8f4d5c254eeca7a9
   kafka2-quorum-check: 4fe5f80f22060a4d
   kafka3-quorum-check: 9d3709f640f2f84d
   kafka4-quorum-check: f32a13f957199835
-  o1-prepare: f7c11eaa061a6efa
-  o2-prepare: 4fd6f61b4aa4a9e3
-  o3-prepare: e5a5bd50758358b1
+  o1-prepare: b2669718607dd1f6
+  o2-prepare: acef18312890eea1
+  o3-prepare: b87d63517d6356ab
   orderer0.example.com-quorum-check: 265c164f2d556ec6
   orderer1.example.com-quorum-check: 57b44f380c171251
   orderer2.example.com-quorum-check: 9dc77e76034d8f08
-  p1-prepare: 5794d0bfa09e3374
-  p2-prepare: 83e60c19038a3084
-  p3-prepare: b343d992010e6573
+  p1-prepare: 19d45e700b9fd5bf
+  p2-prepare: 7880f9f4e5d255f4
+  p3-prepare: 2e0e79caf6209b87
   peer0.org1.example.com-quorum-check: 6522d9947b9f05b9
   records-check: 04be0d6330867b2e
-  zk1-prepare: eefe8a0b19cabe9b
-  zk2-prepare: a66ac20189b003ac
-  zk3-prepare: 56d3bd5537d0fec2
+  zk1-prepare: 4affdc2487c49fc6
+  zk2-prepare: d04a0c62fa32142a
+  zk3-prepare: c4c7fbc3659a5c9e
   zookeeper1-quorum-check: 112f7c336252a96a
   zookeeper2-quorum-check: 200530b1fde43b81
   zookeeper3-quorum-check: 2370b1af1b9af8e1
@@ -38,8 +38,8 @@ consortium:fabric:ChaincodeApproval:
 consortium:fabric:ChaincodeDefinition:
   mychannel-mycc-commit: 2e61e1aed4ee0685
 consortium:fabric:ChaincodePackage:
-  mychannel-mycc-install-Org1: 2e4574303d9c7c4b
-  mychannel-mycc-install-Org5: d2987c732dde0129
+  mychannel-mycc-install-Org1: edbbbdb765040f2a
+  mychannel-mycc-install-Org5: 2bc9353643d2931d
 consortium:fabric:ChaincodeRelease:
   mychannel-mycc-release: 9004cebcb413412c
 consortium:fabric:ChannelConfig:
@@ -63,8 +63,8 @@ consortium:fabric:ManagedSettings:
 consortium:gate:Healthy:
   kafka-healthy: 2ceddf9a5d630608
   orderers-healthy: a2e05c4dd14e5342
-  peers-Org1-healthy: e0f5b8a48c2aaee7
-  peers-Org5-healthy: af14c1578f518862
+  peers-Org1-healthy: d3cb85e7e8085234
+  peers-Org5-healthy: 196774429978a9ce
   zookeeper-healthy: 04d65f9df4444cab
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: 7c654a23834baa68
@@ -81,12 +81,12 @@ consortium:gate:InSync:
   zookeeper2-in-sync: 148332c5ddaa590d
   zookeeper3-in-sync: 844e85ee90e3e7b9
 consortium:gate:Preflight:
-  preflight: 28f260336dfe4872
+  preflight: 78d43964ae3bec25
 consortium:gate:Ready:
   kafka-ready: 07b0fdba70ee7d6e
   orderers-ready: d687fccd2ea94070
-  peers-Org1-ready: 8c22588b0737b9ec
-  peers-Org5-ready: cdc1628cb8d4508f
+  peers-Org1-ready: dabcfce6a22b8ca9
+  peers-Org5-ready: ba429034961b6fca
   zookeeper-ready: 064d477060d11310
 consortium:gate:Registry:
   images-registry-ready: 491bcb5c3088a686
@@ -105,8 +105,8 @@ consortium:index:PublishedRevision:
 consortium:index:Revision:
   revision: 879c789858352df1
 docker:index/container:Container:
-  lab13-bar.org5.example.com: 9450734cfdc7455d spec 717bcb6c3376e542
-  lab13-foo27.org5.example.com: 3f69ee00147af781 spec 86ff3bd09228b0df
+  lab13-bar.org5.example.com: 9a86966f3e6b65f4 spec cb1d8729bd9c7ffa
+  lab13-foo27.org5.example.com: 70669d71b3e0ab9f spec 4c372193de7c3d40
   lab13-kafka1: 5e7bed27c41eeed7 spec 26d83e72ec81acec
   lab13-kafka2: 07a1de83960f4cd9 spec b772ede7935bba5c
   lab13-kafka3: 4f5fd3c5f2d0094b spec eac3b3d195f66d53
@@ -117,7 +117,7 @@ docker:index/container:Container:
   lab13-orderer0.example.com: 0894b857802f7181 spec ed99c3ca60dd0ed0
   lab13-orderer1.example.com: 7b9d774b4b5af878 spec 2514261c9d3e939c
   lab13-orderer2.example.com: 3129378a2066b53a spec 2d19677374e34800
-  lab13-peer0.org1.example.com: 1ed49c72d95ceb96 spec 04b408fdc21380a6
+  lab13-peer0.org1.example.com: ebc374ec4c704a08 spec f362402d443e159d
   lab13-registry: 2926da7b89259407 spec caeb5f15b73db7fa
   lab13-zookeeper1: 953e3560d6822041 spec e058ab880b857063
   lab13-zookeeper2: 279ad294c641d7f7 spec c0d756a6ec1938d9

@@ -3,27 +3,27 @@ command:local:Command:
   destroy-check: 55b4a5344adeca65
   fabric-teardown: 8e00d1247804aa37
   foo27.org5.example.com-quorum-check: 8013f1120cc8c3ff
-  k1-prepare: 19c95e9b75c37bf3
-  k2-prepare: d9872dd6f4215baf
-  k3-prepare: be0fce01ed0854b6
-  k4-prepare: 8fbe958455f05694
+  k1-prepare: d7832c6691a2cbde
+  k2-prepare: 49c33261e17f84f0
+  k3-prepare: 92d34fb4db8b3ce9
+  k4-prepare: bf5ee49f0c6bb256
   kafka1-quorum-check: 01353266bf4ffea5
   kafka2-quorum-check: 5096b4f447b83ab2
   kafka3-quorum-check: 73a323f744c49175
   kafka4-quorum-check: ed713556bf6f556c
-  o1-prepare: 3bfaca3c97e465f8
-  o2-prepare: fc501a8b7209aa92
-  o3-prepare: 1b17bf8c6ccc872a
+  o1-prepare: cccec9d5d96a1efd
+  o2-prepare: f689ad5b6f2b89fc
+  o3-prepare: c80063e1db9ed23d
   orderer0.example.com-quorum-check: 2ba5ad6f6e365bde
   orderer1.example.com-quorum-check: 2c4ac20acabe8d4f
   orderer2.example.com-quorum-check: 330dd2b18dca4bee
-  p1-prepare: 92ccb3120aab7750
-  p2-prepare: f7461a10ff567acf
-  p3-prepare: 0508ded022dc8ad8
+  p1-prepare: 7a44b2490e14905e
+  p2-prepare: 9dcc9fd1d532412b
+  p3-prepare: ad049aff66d30564
   peer0.org1.example.com-quorum-check: 0fb9d0b84f73870e
-  zk1-prepare: 83725dbd3bd8717c
-  zk2-prepare: c056c3cb10891f9a
-  zk3-prepare: ed5cf2c135d3def1
+  zk1-prepare: 1b16d0343bebe3b4
+  zk2-prepare: b32ca72c3f7a0a5c
+  zk3-prepare: a79cb08ac3e94d08
   zookeeper1-quorum-check: e5b2124c318a37c5
   zookeeper2-quorum-check: a01009380cd05932
   zookeeper3-quorum-check: fe1a719370caca36
@@ -36,8 +36,8 @@ consortium:fabric:ChaincodeApproval:
 consortium:fabric:ChaincodeDefinition:
   mychannel-mycc-commit: b3b87fdd0aa1cdf7
 consortium:fabric:ChaincodePackage:
-  mychannel-mycc-install-Org1: 16728e74eedb6cc6
-  mychannel-mycc-install-Org5: 0761ca53abd37954
+  mychannel-mycc-install-Org1: 564e38f7f66a5912
+  mychannel-mycc-install-Org5: 671375a3d0a92075
 consortium:fabric:ChaincodeRelease:
   mychannel-mycc-release: 013044c0420e43c6
 consortium:fabric:ChannelConfig:
@@ -61,8 +61,8 @@ consortium:fabric:ManagedSettings:
 consortium:gate:Healthy:
   kafka-healthy: 0e2a81c559022fa0
   orderers-healthy: 1b089dbc198ff147
-  peers-Org1-healthy: 2fde2810216fd890
-  peers-Org5-healthy: 011bbe9f1492ff13
+  peers-Org1-healthy: 1cc3f0a9412f74ae
+  peers-Org5-healthy: 546eb36d6faad6f3
   zookeeper-healthy: bb790f7c08389771
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: 6a9e36bb4d1fe373
@@ -79,12 +79,12 @@ consortium:gate:InSync:
   zookeeper2-in-sync: 05903ab80e18bc8e
   zookeeper3-in-sync: fed90a8e2316a1d6
 consortium:gate:Preflight:
-  preflight: 4b61a2e9339c8c86
+  preflight: 15dab523e805f0e1
 consortium:gate:Ready:
   kafka-ready: 45adef91cfb0ffec
   orderers-ready: d7fbce9a870eef88
-  peers-Org1-ready: 0396abf2803d2003
-  peers-Org5-ready: f199875cbd8a695b
+  peers-Org1-ready: 16ec987b3bb10445
+  peers-Org5-ready: 2c7a6b9e796d7168
   zookeeper-ready: 851b30523e3fecbe
 consortium:gate:Service:
   mycc-29140-mychannel-bar.org5.example.com-ready: 53deedd2ccbe7c2f
@@ -101,8 +101,8 @@ consortium:index:PublishedRevision:
 consortium:index:Revision:
   revision: ef6803d8d7f293ac
 docker:index/container:Container:
-  prod-bar.org5.example.com: 843a26f542f9d72c spec f0ec06b88042cb5a
-  prod-foo27.org5.example.com: 8df3f4406fe7bec6 spec f36fcdc984c1a165
+  prod-bar.org5.example.com: 83cb93219af87701 spec 20b3523a45c594a5
+  prod-foo27.org5.example.com: 4f2b6f6360ccb8ba spec fc6c9bf3203a59c5
   prod-kafka1: 365ab3a20bc2d55b spec a9e05dfdb58f61e5
   prod-kafka2: 145510806a63843a spec b26ff997c4dc0347
   prod-kafka3: 3d11bdd05e2ce66b spec 8ae13f3110155de0
@@ -113,7 +113,7 @@ docker:index/container:Container:
   prod-orderer0.example.com: f1a5f3350fecb886 spec 3eb2fe78bf800266
   prod-orderer1.example.com: 1a4dbf77b0c33712 spec 70eef32866926bf8
   prod-orderer2.example.com: abfe7af1a9a08516 spec aebd42dc62361b0f
-  prod-peer0.org1.example.com: 072947feb850d73d spec 76797ffdadfba9c9
+  prod-peer0.org1.example.com: fc0bfcedbb630225 spec 33f2f184c5ddbc0b
   prod-zookeeper1: 2785bae4ca26fec6 spec b2931b39a21c9838
   prod-zookeeper2: a02f0fef3c114265 spec 64fa91115ccb5d32
   prod-zookeeper3: ed13de238173ffd2 spec 006273f755d7ae3b

@@ -9,10 +9,10 @@ command:local:Command:
   orderer1.example.com-quorum-check: a12a898f8f640995
   peer0.org1.example.com-quorum-check: 755bf8f1e5ab7ff5
   records-check: 59ac45dd0d628763
-  s1-prepare: 95d97211d5356790
-  s2-prepare: 061ffbd980a77a26
-  s3-prepare: eb3475c5aa50c339
-  s4-prepare: 2f9caa772eaf94fa
+  s1-prepare: 05b9153f0e8f3326
+  s2-prepare: 1f68884f6fbc6947
+  s3-prepare: 59b41e27a0fd6f80
+  s4-prepare: 529263ad1591e37e
 consortium:fabric:AnchorPeers:
   mychannel-anchors-Org1: 285a7e1173c9fcc9
   mychannel-anchors-Org5: 2e8f232b05b2c07e
@@ -22,8 +22,8 @@ consortium:fabric:ChaincodeApproval:
 consortium:fabric:ChaincodeDefinition:
   mychannel-mycc-commit: 186ac6380137fe23
 consortium:fabric:ChaincodePackage:
-  mychannel-mycc-install-Org1: 8baf5e98487e1cd5
-  mychannel-mycc-install-Org5: 8b46eddbd4d8e630
+  mychannel-mycc-install-Org1: 442b0987626f6c5d
+  mychannel-mycc-install-Org5: 0aa2d71fc953a372
 consortium:fabric:ChaincodeRelease:
   mychannel-mycc-release: 504a3a3cd245ad46
 consortium:fabric:ChannelConfig:
@@ -32,7 +32,7 @@ consortium:fabric:ChannelMembership:
   mychannel-join-Org1: a741689b93459430
   mychannel-join-Org5: dc02af86cda730e4
 consortium:fabric:GenesisBlock:
-  mychannel-genesis: 047ae616100d0462
+  mychannel-genesis: 75dd1e2bbaf8d92b
 consortium:fabric:GenesisHash:
   mychannel-genesis-hash: 3922c2c5c82c16ae
 consortium:fabric:GenesisRecord:
@@ -41,8 +41,8 @@ consortium:fabric:ManagedSettings:
   mychannel-managed: 231ee4ba80b4ebb7
 consortium:gate:Healthy:
   orderers-healthy: fc69e65732939ce3
-  peers-Org1-healthy: 51ce554a4a5acd2a
-  peers-Org5-healthy: 24ce43d81bc5768a
+  peers-Org1-healthy: fe44f7b8024c4be8
+  peers-Org5-healthy: 076149c2780f94c6
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: 77c1e3950a200662
   foo27.org5.example.com-in-sync: ed87cda3f038742e
@@ -51,11 +51,11 @@ consortium:gate:InSync:
   orderer1.example.com-in-sync: 500af7dad54f7a28
   peer0.org1.example.com-in-sync: 0298d7504dba449a
 consortium:gate:Preflight:
-  preflight: c9c60c248817434a
+  preflight: f6829568dda7f236
 consortium:gate:Ready:
   orderers-ready: bae67a413392bfc2
-  peers-Org1-ready: ea685464c89643d6
-  peers-Org5-ready: 61f3fa1a3dc451ce
+  peers-Org1-ready: ab898654085dfbb5
+  peers-Org5-ready: ee70c87c1128d845
 consortium:gate:Registry:
   images-registry-ready: 246b73195ecbd004
 consortium:gate:Service:
@@ -73,15 +73,15 @@ consortium:index:PublishedRevision:
 consortium:index:Revision:
   revision: 50a971d3d5b3478c
 docker:index/container:Container:
-  raft-orgs-bar.org5.example.com: f104adab777c20eb spec dafd65d7566a89b2
-  raft-orgs-foo27.org5.example.com: e60901524f559d3c spec c0a130ca4d30b233
+  raft-orgs-bar.org5.example.com: ff6d8a0679c0eaf7 spec 678c8a38e10d5b71
+  raft-orgs-foo27.org5.example.com: ff8f871249aeb537 spec b38b30ce1fe09bda
   raft-orgs-mycc-23664-mychannel-bar.org5.example.com: aae7464ae3a4f8ae spec 4b716f4d5de4e55b
   raft-orgs-mycc-23664-mychannel-foo27.org5.example.com: c2893aca6cb01bbe spec b9ee9076b537b5ee
   raft-orgs-mycc-23664-mychannel-peer0.org1.example.com: 8864d1b02b56ec6b spec bd0795b22afaf151
   raft-orgs-orderer0.example.com: 8676122b720fa73c spec 5c9d6e51cfdd14a2
   raft-orgs-orderer0.org1.example.com: 8550d40191a3d55f spec e44e8ccc901abbd3
   raft-orgs-orderer1.example.com: 5a505d8858d5759f spec 43948c933d514574
-  raft-orgs-peer0.org1.example.com: 9e897fe1f1005367 spec d484f8cbd3e557e0
+  raft-orgs-peer0.org1.example.com: 4001031577ee9df1 spec 7405aa678c0e1631
   raft-orgs-registry: beb76c172177d668 spec 87ef9df8ef6ad143
 docker:index/network:Network:
   raft-orgs-chaincode-on-s1: 7395b9f133dad976

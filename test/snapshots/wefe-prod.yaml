@@ -1,20 +1,20 @@
 command:local:Command:
   destroy-check: a4a3ee2b65b45946
-  f1-prepare: 8ec6e026df440c4c
-  f2-prepare: a1226e97751a268a
-  f3-prepare: 09bb43ef7617ea16
-  m1-prepare: ed6e36530aea7b1b
+  f1-prepare: a28c979893ca6c59
+  f2-prepare: cd4f391d44caeeff
+  f3-prepare: 4857de0542e2069a
+  m1-prepare: fc173bb3dfc599a8
   m1-wefe-files: 916788bc3e82595b
-  m2-prepare: c4db0fb49734a2c7
+  m2-prepare: 2455c3f086bdc155
   m2-wefe-files: ded60ce19f298099
-  m3-prepare: 5de14f30b3998810
+  m3-prepare: dc5a5e67d16843d7
   m3-wefe-files: 051cb3d03901fc18
   network-teardown: 3449b41cc759b909
   node0-quorum-check: f7443e0c75d0909e
   node1-quorum-check: 9bfda290b3f2e330
   node2-quorum-check: ecc3bac1ce5a5fa5
   node3-quorum-check: 35b36f63c7e9a727
-  u1-prepare: 4969d93f04a5f041
+  u1-prepare: d132cd26c87cc8a3
   u1-wefe-files: d4ce5bf69a3616ac
 consortium:fisco:ChainRecord:
   fisco-record: 90b07e41d87b36ab

@@ -18,6 +18,7 @@ export const fabricActions = {
     "fabric:ChannelCreation": async () => (await import("./channel/channel.js")).channel,
     "fabric:ChannelConfig": async () => (await import("./channel/configure-channel.js")).configureChannel,
     "restore-consenters": async () => (await import("./channel/configure-channel.js")).restoreConsenters,
+    "batch-timeout": async () => (await import("./channel/batch-timeout.js")).replaceBatchTimeout,
     "fabric:Revocations": async () => (await import("./channel/publish-crls.js")).publishCrls,
     "fabric:KeyProposal": async () => (await import("./channel/rotate-consenter.js")).proposeConsenterKey,
     "nodes-in-use": async () => (await import("./channel/publish-crls.js")).nodesInUse,

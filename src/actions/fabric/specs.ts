@@ -9,6 +9,7 @@ import type {
   Identity,
   SigningIdentity,
 } from "../../protocols/fabric/blocks/index.js";
+import type { Anchor } from "../../protocols/fabric/blocks/read.js";
 import type { WrittenDefinition } from "../../protocols/fabric/definition.js";
 import type { PrivateKey } from "../../protocols/fabric/pki/private-key.js";
 import type { HostOrPod } from "../../runtime/pod.js";
@@ -17,6 +18,7 @@ import type { Transition } from "../../topology/changes/genesis-settings.js";
 import type { FabricGenesisSettings } from "../../topology/fabric/changes/history/genesis-record.js";
 import type { ForwardDirection } from "../../topology/fabric/changes/migration/phases.js";
 import type { PlacedBroker } from "../../topology/fabric/health/quorums/reassignment.js";
+import type { ServicePackage } from "../../topology/fabric/plan/chaincode/package.js";
 import type { MessagingCluster } from "../../topology/fabric/plan/types.js";
 import type {
   AdminContext,
@@ -93,6 +95,8 @@ export interface VersionsSpec {
 /** `fabric:GenesisBlock`: creates the genesis block offline, without secrets. Result `{ block, hash }`, the block in base64. */
 export interface GenesisSpec {
   readonly genesis: Genesis;
+  /** The anchor peers of an application channel, by MSP ID. Default: none. */
+  readonly anchors?: Readonly<Record<string, readonly Anchor[]>>;
 }
 
 /** `fabric:FetchedGenesisBlock`: fetches a channel's genesis block, or creates it if the channel is new. Result as for `genesis`. */
@@ -107,7 +111,7 @@ export interface InstallSpec {
   readonly adminContext: AdminContext;
   readonly peers: readonly FabricNode[];
   readonly packageId: string;
-  readonly packageBase64: string;
+  readonly package: ServicePackage;
   readonly rebuiltAt?: RebuiltPeers;
 }
 

@@ -5,6 +5,7 @@ import { describe, expect, test } from "vitest";
 import { secretPlaceholder } from "../../config/errors/redact.js";
 import { withDeployedFiles } from "../../config/load.js";
 import { comparableSettings } from "../../topology/changes/summary/settings.js";
+import { chaincodePackage } from "../../topology/fabric/plan/chaincode/package.js";
 import { checkWithPackages } from "../check.js";
 import { dockerfileName, readBuildContext } from "../images/build-context.js";
 import { type Files, minimal, sourceProject as project } from "./testing/project.js";
@@ -97,7 +98,9 @@ test("index files and a collections file are used as they are", async () => {
   const { valid } = await project(files, { collectionsFile: "private.json" }).check();
   const [chaincode] = valid?.plan.networks.fabric?.channels[0]?.chaincodes ?? [];
   expect(chaincode?.collections).toEqual([stated]);
-  expect(gunzipSync(Buffer.from(chaincode?.packageBase64 ?? "", "base64")).toString()).toContain(index);
+  expect(gunzipSync(chaincodePackage(chaincode?.package ?? expect.unreachable()).bytes).toString()).toContain(
+    index,
+  );
 });
 
 test.each<{ at: string; message: string; files?: Files; chaincode?: object }>([

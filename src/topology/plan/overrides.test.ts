@@ -215,7 +215,7 @@ describe("rules", () => {
     expect(`${findings[0]?.message} ${findings[0]?.remedy}`).toContain(words);
   });
 
-  test("every variable that the plan sets is reserved, except for the Kafka retry intervals and the gateway's limit", () => {
+  test("every variable that the plan sets is reserved, except for the Kafka retry intervals and the tuning", () => {
     const { services } = planWith({});
     const overrides = Object.fromEntries(services.map(({ role, env }) => [role, { env }]));
     const refused = findingsWith({ overrides }).map(({ path }) => path);
@@ -223,10 +223,16 @@ describe("rules", () => {
       Object.keys(env).filter((name) => !refused.includes(`overrides.${role}.env.${name}`)),
     );
     expect(accepted).toEqual([
+      "ORDERER_GENERAL_KEEPALIVE_SERVERMININTERVAL",
       ...["SHORTINTERVAL", "SHORTTOTAL", "LONGINTERVAL", "LONGTOTAL"].map(
         (end) => `ORDERER_KAFKA_RETRY_${end}`,
       ),
       "CORE_PEER_LIMITS_CONCURRENCY_GATEWAYSERVICE",
+      "CORE_PEER_DELIVERYCLIENT_RECONNECTBACKOFFTHRESHOLD",
+      "CORE_PEER_GOSSIP_PUBLISHSTATEINFOINTERVAL",
+      "CORE_PEER_GOSSIP_REQUESTSTATEINFOINTERVAL",
+      "CORE_PEER_KEEPALIVE_DELIVERYCLIENT_INTERVAL",
+      "CORE_PEER_KEEPALIVE_DELIVERYCLIENT_TIMEOUT",
     ]);
   });
 

@@ -12,7 +12,7 @@ config:
       type: etcdraft
       organization: {name: OrdererOrg, mspId: OrdererMSP, domain: example.com}
       orderers: {orderer0: s2, orderer1: s3, orderer2: s4}
-      batch: {timeout: 200ms}
+      batch: {timeout: 500ms}
     organizations:
       Org1:
         domain: org1.example.com

@@ -60,6 +60,22 @@ export const killFirstUp: Scenario = {
   },
 };
 
+export const setUpKilled: Scenario = {
+  name: "set-up-killed",
+  title: "the initial deployment is killed while its channel has the short batch timeout of the set-up",
+  holds: "status reports that timeout, and the next update applies the stack file's",
+  starts: "nothing",
+  testEnv: "small",
+  async run({ testEnv, findings }) {
+    const { stack } = testEnv;
+    const when = (line: string) => creatingResource(line)?.includes("mychannel-mycc-approve") === true;
+    await interruptUp(stack, { how: "kill", delayMs: 0, when });
+    findings.expectOutput((await stack.tryConsortium("status")).stdout, "its batch timeout is 17ms");
+    await stack.consortium("recover", "update", "--yes");
+    await verifyComplete(testEnv, (await testEnv.up()).text, findings);
+  },
+};
+
 /** Returns a round's kill points in ascending order. Each is the number of resources started before the kill. */
 export function killPoints(round: number, total: number, chance: Random): number[] {
   return Array.from({ length: kills }, (_, index) => index)
@@ -151,7 +167,9 @@ async function verifyComplete(testEnv: TestEnvironment, text: string, findings: 
     `${containers.length} containers and ${volumes.length} volumes, as planned; A=10 at ${readings.length} peers; height ${readings[0]?.height}`,
   );
   await testEnv.up("--expect-no-changes");
-  findings.note("the next update had no changes");
+  const drift = await testEnv.stack.tryConsortium("drift");
+  findings.expect(drift.code === 0, `drift: ${drift.stdout}${drift.stderr}`);
+  findings.note("the next update had no changes, and the channel has the stack file's settings");
 }
 
 async function countCreatedResources(testEnv: TestEnvironment): Promise<number> {

@@ -1,4 +1,5 @@
 import { peer } from "@hyperledger/fabric-protos";
+import { chaincodePackage } from "../../../topology/fabric/plan/chaincode/package.js";
 import { adminAction, type OrganizationClient } from "../organization-client.js";
 import { payloadOf, systemCall } from "../peers.js";
 import type { InstallSpec } from "../specs.js";
@@ -7,11 +8,11 @@ import { queryInstalled } from "./lifecycle.js";
 
 /** Installs the package on the organisation's peers that lack it. */
 export const installChaincode = adminAction(
-  async (client, { adminContext, peers, packageId, packageBase64 }: InstallSpec) => {
+  async (client, { adminContext, peers, packageId, package: content }: InstallSpec) => {
     const installed = targetsIn({ ...adminContext.organization, peers }).map(async (target) => {
       const { name } = target.node;
       if ((await listInstalledPackages(client, target)).includes(packageId)) return [];
-      await installOn(client, target, Buffer.from(packageBase64, "base64"));
+      await installOn(client, target, chaincodePackage(content).bytes);
       if (!(await listInstalledPackages(client, target)).includes(packageId))
         throw client.error(
           `${name} installed the package under an ID other than ${packageId}`,

@@ -17,7 +17,7 @@ export interface GenesisBlock {
 /** Creates the genesis block of a new network. Every run creates a different block, so the result must be stored. */
 export const genesis: Action<GenesisSpec, Record<string, never>, GenesisBlock> = {
   async run(spec) {
-    const block = genesisBlock(spec.genesis, { timestamp: new Date(), nonce: randomBytes(24) });
+    const block = genesisBlock(spec.genesis, { timestamp: new Date(), nonce: randomBytes(24) }, spec.anchors);
     return { block: Buffer.from(block).toString("base64"), hash: readBlock(block).hash };
   },
 };

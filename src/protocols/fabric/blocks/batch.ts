@@ -19,6 +19,30 @@ export function batchValues(batch: Batch): Record<string, Message> {
   };
 }
 
+const timeoutValue = (root: common.ConfigGroup) =>
+  root.getGroupsMap().get("Orderer")?.getValuesMap().get("BatchTimeout");
+
+/** Checks whether a channel has this batch timeout. */
+export function hasBatchTimeout(root: common.ConfigGroup, timeoutMs: number): boolean {
+  const value = timeoutValue(root)?.getValue_asU8();
+  return (
+    value !== undefined &&
+    orderer.BatchTimeout.deserializeBinary(value).getTimeout() === goDuration(timeoutMs)
+  );
+}
+
+/** Returns a copy of a configuration with another batch timeout. Undefined unless it has `fromMs`, and that differs. */
+export function withBatchTimeout(
+  root: common.ConfigGroup,
+  fromMs: number,
+  toMs: number,
+): common.ConfigGroup | undefined {
+  if (fromMs === toMs || !hasBatchTimeout(root, fromMs)) return undefined;
+  const to = root.cloneMessage();
+  timeoutValue(to)?.setValue(create(orderer.BatchTimeout, { timeout: goDuration(toMs) }).serializeBinary());
+  return to;
+}
+
 /** Returns why `absoluteMaxBytes` must not be lowered. A configuration transaction holds the configuration and the update. */
 export function blockLimitRefusal(present: common.ConfigGroup, to: common.ConfigGroup): string | undefined {
   const [before = 0, after = 0] = [present, to].map((root) => {

@@ -1,8 +1,10 @@
 import { createHash } from "node:crypto";
 import { common } from "@hyperledger/fabric-protos";
+import { withAnchors } from "./anchors.js";
 import { channelRoot, type Genesis } from "./channel-groups.js";
 import { configEnvelope, type Origin } from "./envelope.js";
 import { create, encode } from "./message.js";
+import type { Anchor } from "./read.js";
 
 /** The timestamp and nonce that distinguish two networks whose genesis blocks have the same content. */
 export interface GenesisOrigin extends Origin {
@@ -16,9 +18,18 @@ const metadataEntries = 5;
 /**
  * Builds a channel's genesis block as a protobuf `common.Block`. The result is deterministic. It is generated once and
  * then stored, because it is immutable.
+ * @param anchors the anchor peers by MSP ID
  */
-export function genesisBlock(genesis: Genesis, origin: GenesisOrigin): Uint8Array {
-  const config = create(common.Config, { channelGroup: channelRoot(genesis) });
+export function genesisBlock(
+  genesis: Genesis,
+  origin: GenesisOrigin,
+  anchors: Readonly<Record<string, readonly Anchor[]>> = {},
+): Uint8Array {
+  const channelGroup = Object.entries(anchors).reduce(
+    (root, [mspId, own]) => withAnchors(root, mspId, () => own) ?? root,
+    channelRoot(genesis),
+  );
+  const config = create(common.Config, { channelGroup });
   const content = create(common.ConfigEnvelope, { config });
   const envelope = configEnvelope("CONFIG", genesis.channel, origin, content).serializeBinary();
   const dataHash = createHash("sha256").update(envelope).digest();

@@ -34,6 +34,10 @@ function peerTuning({ ordering, channels }: FabricContext["fabric"]): Variables 
     [gatewayLimitVariable]: String(Math.max(lowestLimit, blocksInFlight * ordering.batch.maxMessageCount)),
     // After a long outage of the orderers, Fabric waits up to an hour before it connects again.
     CORE_PEER_DELIVERYCLIENT_RECONNECTBACKOFFTHRESHOLD: "5s",
+    // Discovery offers a restarted peer only after both timers have fired, which Fabric sets to 4 s. A peer publishes only
+    // after a change, whereas it requests in every channel all the time. Neither is a timeout, so distance does not matter.
+    CORE_PEER_GOSSIP_PUBLISHSTATEINFOINTERVAL: "1s",
+    CORE_PEER_GOSSIP_REQUESTSTATEINFOINTERVAL: "2s",
     // Another owner's orderers accept one ping a minute, unless that owner has changed it.
     ...(isInvited ? {} : ordererPings),
   };

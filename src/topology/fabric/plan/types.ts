@@ -11,6 +11,7 @@ import type { Lifetime } from "../../plan/model/lifetime.js";
 import type { Networks, Plan } from "../../plan/model/plan.js";
 import type { ChannelPeers } from "../changes/history/records.js";
 import type { CertificateNames } from "./certificate-names.js";
+import type { ServicePackage } from "./chaincode/package.js";
 
 /** A host name or IP address with a port. */
 export interface Endpoint {
@@ -137,8 +138,8 @@ export interface PlannedChaincode extends WrittenDefinition {
   readonly imageIds: Readonly<Record<string, string>>;
   /** The package ID, `label:sha256(package)`. It is computed offline. */
   readonly packageId: string;
-  /** The package itself (tgz, reproducible), base64. */
-  readonly packageBase64: string;
+  /** What the package is built from. */
+  readonly package: ServicePackage;
   /** Names of its services, one beside each peer of the channel. */
   readonly services: readonly string[];
 }

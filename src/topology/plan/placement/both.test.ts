@@ -56,7 +56,7 @@ function networkOf({ services, quorums, networks }: Plan): unknown {
       })),
   };
   return JSON.parse(JSON.stringify(network), (key, value) => {
-    if (["packageId", "packageBase64", "dnsNames", "ipAddresses"].includes(key)) return undefined;
+    if (["packageId", "package", "dnsNames", "ipAddresses"].includes(key)) return undefined;
     if (key === "text") return value.replaceAll(placementProperties, "");
     return value?.host ? nodeAt(value.host, value.port) : value;
   });

@@ -40,13 +40,16 @@ function planChaincode(
     limits: sizesOfBuild(context, settings),
     ...(Object.keys(indexes).length > 0 ? { indexes: sortedEntries(indexes) } : {}),
   });
-  const packaged = chaincodePackage({
+  const content = {
     label,
     host: context.placement.guests.hostOf(chaincodeHostPlaceholder, port),
     port,
     indexes,
-    files: context.packages.chaincodeIndexes?.[image],
-  });
+    files: (context.packages.chaincodeIndexes?.[image] ?? []).map(({ name, content }) => ({
+      name,
+      base64: Buffer.from(content).toString("base64"),
+    })),
+  };
   return {
     name,
     channel,
@@ -61,8 +64,8 @@ function planChaincode(
     port,
     build: sha256(JSON.stringify(build)).slice(0, 16),
     imageIds: { [image]: build.imageId ?? "" },
-    packageId: packaged.id,
-    packageBase64: Buffer.from(packaged.bytes).toString("base64"),
+    packageId: chaincodePackage(content).id,
+    package: content,
     services: peers.map((peer) => serviceName({ channel, name, port }, settings, peer)),
   };
 }

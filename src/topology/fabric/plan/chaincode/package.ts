@@ -18,7 +18,7 @@ export interface ServicePackage {
   /** Indexes for the peers' CouchDB, by name. */
   readonly indexes?: Readonly<Record<string, IndexSettings>>;
   /** Index files from the chaincode's source. */
-  readonly files?: readonly ArchiveFile[] | undefined;
+  readonly files?: readonly { readonly name: string; readonly base64: string }[];
 }
 
 /** A chaincode package, ready to install. */
@@ -54,8 +54,9 @@ export function chaincodePackage({
     dial_timeout: "10s",
     tls_required: false,
   });
+  const supplied = files.map(({ name, base64 }) => ({ name, content: Buffer.from(base64, "base64") }));
   const code = gzipStored(
-    tar([{ name: "connection.json", content: connection }, ...files, ...indexFiles(indexes)]),
+    tar([{ name: "connection.json", content: connection }, ...supplied, ...indexFiles(indexes)]),
   );
   const bytes = gzipStored(
     tar([
