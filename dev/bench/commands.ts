@@ -8,6 +8,7 @@ import { ensureImages } from "../lab/images/build.js";
 import { currentLab } from "../lab/lab.js";
 import { hostNames } from "../lab/names.js";
 import { status } from "../lab/status.js";
+import { measureChanges } from "./changes.js";
 import { compare, type Figures, timesOf } from "./comparison.js";
 import { removeHosts } from "./environment.js";
 import { timed } from "./measure.js";
@@ -72,6 +73,7 @@ async function measureNear(checkout: string): Promise<Figures> {
     ...(await measurePeerChange(project)),
     ...(await measureBackup(project, cli)),
     ...(await measureServerOff(cli)),
+    ...(await measureChanges(project, cli)),
   };
 }
 
@@ -108,6 +110,7 @@ async function measureServerOff(cli: Cli): Promise<Figures> {
   const figures: Figures = {};
   for (const title of ["status", "drift", "check"] as const)
     figures[`\`${title}\` with a server off, s`] = (await timed(() => cli(reads[title], [1, 2]))).seconds;
+  await onHost("s5", "iptables --delete INPUT --jump DROP");
   return figures;
 }
 

@@ -112,7 +112,7 @@ export function pyinfra(target: BenchEnvironment): ContenderOperations {
 }
 
 /** Runs a contender's command in `.cache/bench`, and writes its output to `<name>.log` there. */
-async function program(
+export async function program(
   name: ContenderName,
   argv: readonly [string, ...string[]],
   env: Readonly<Record<string, string>>,

@@ -46,6 +46,7 @@ import {
   type Size,
   sizes,
 } from "./schedule.js";
+import { benchScript } from "./script.js";
 import { benchSizes, type Dimension, largeSizes } from "./sizes.js";
 import { benchThroughput } from "./throughput.js";
 import { setUp } from "./tools.js";
@@ -230,6 +231,19 @@ program
     record("commands", "Commands on six servers", async () => {
       await rejectOtherStacks([6]);
       return benchCommands(runs, baseline);
+    }),
+  );
+
+program
+  .command("script")
+  .description(
+    "compare a first up on six servers with the script, as it is and tuned, also with a round trip of 80 ms",
+  )
+  .option("--runs <number>", "number of runs", parseRuns, 3)
+  .action(({ runs }: { runs: number }) =>
+    record("script", "A first update and the script", async () => {
+      await rejectOtherStacks([6]);
+      return benchScript(runs);
     }),
   );
 

@@ -21,7 +21,6 @@ import type { StateExport } from "../../src/state/export.js";
 import { revealSecrets } from "../../src/state/resources.js";
 import { chaincodePackage } from "../../src/topology/fabric/plan/chaincode/package.js";
 import type { Plan } from "../../src/topology/plan/model/plan.js";
-import type { LabStack } from "../../test/e2e/support/stack.js";
 import type { Inventory } from "../lab/inventory.js";
 import { knownHostsFile } from "../lab/lab.js";
 import { writeRaft } from "./recipe-raft.js";
@@ -71,7 +70,7 @@ const networkInputs = z.object({
 
 /** The inputs of a recipe. */
 export interface Sources {
-  readonly stack: LabStack;
+  readonly stack: { pulumiUnlogged(...args: string[]): Promise<{ readonly stdout: string }> };
   readonly plan: Plan;
   readonly inventory: Inventory;
 }
@@ -82,6 +81,11 @@ export async function writeHosts(folder: string, inventory: Inventory): Promise<
   await mkdir(folder, { recursive: true, mode: 0o700 });
   const hosts = Object.entries(inventory);
   await writeFile(join(folder, "hosts"), hosts.map(([name, { address }]) => `${name} ${address}\n`).join(""));
+  const routes = hosts.map(
+    ([, { address, ssh }]) =>
+      `Host ${address}\n  HostName ${"host" in ssh ? ssh.host : address}\n  Port ${ssh.port}\n  HostKeyAlias ${address}\n`,
+  );
+  await writeFile(join(folder, "ssh_config"), routes.join(""));
   await copyFile(knownHostsFile, join(folder, "known_hosts"));
 }
 
@@ -215,7 +219,7 @@ const nodeUnits = `NodeOUs:
   OrdererOUIdentifier: { Certificate: cacerts/ca.pem, OrganizationalUnitIdentifier: orderer }
 `;
 
-async function writeAdmin(folder: string, stack: LabStack, plan: Plan): Promise<void> {
+async function writeAdmin(folder: string, stack: Sources["stack"], plan: Plan): Promise<void> {
   const shown = await stack.pulumiUnlogged("stack", "output", "operations", "--json", "--show-secrets");
   const { orderers, organizations } = JSON.parse(shown.stdout) as Operations;
   for (const { mspId, caCertificate, tlsCaCertificate, identities } of organizations) {

@@ -6,8 +6,8 @@ while read -r name ip; do
   address[$name]=$ip
 done < "$recipe/hosts"
 sockets=$(mktemp -d)
-options=(-o BatchMode=yes -o "UserKnownHostsFile=$recipe/known_hosts" -o StrictHostKeyChecking=yes -l root
-  -o ControlMaster=auto -o "ControlPath=$sockets/%h" -o ControlPersist=300)
+options=(-F "$recipe/ssh_config" -o BatchMode=yes -o "UserKnownHostsFile=$recipe/known_hosts" -o StrictHostKeyChecking=yes -l root
+  -o ControlMaster=auto -o "ControlPath=$sockets/%n" -o ControlPersist=300)
 
 close() {
   local host

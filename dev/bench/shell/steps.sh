@@ -29,8 +29,10 @@ use_channel() { # HOST…: joins these peers (Org1's first, then Org5's) and dep
   local host
   for host in "$@"; do admin "$host" join & done
   everyone
-  admin "$1" anchors
-  admin "$2" anchors
+  if [ ! -e "$recipe/anchors-in-block-0" ]; then
+    admin "$1" anchors
+    admin "$2" anchors
+  fi
   for host in "$@"; do admin "$host" install & done
   everyone
   admin "$1" approve &
