@@ -77,6 +77,9 @@ export async function createNetworkProject(checkout: string, deployment: Deploym
   config["consortium:images"].archives = cachePath("images");
   await writeFile(config["consortium:inventory"], stringify(inventory));
   await appendFile(project.file, stringify({ config }));
+  const { file, folder } = project;
+  if (deployment.images === "preloaded")
+    await loadImages({ plan: await loadPlan({ stack: "bench", label: "bench", file, folder }) });
   return project;
 }
 
@@ -94,17 +97,13 @@ export function cliOf(checkout: string, { folder, env }: Project): Cli {
 }
 
 /** Recreates the hosts. @returns their inventory */
-async function createHosts({ file, servers, images, roundTripMs }: Deployment): Promise<Inventory> {
+async function createHosts({ servers, roundTripMs }: Deployment): Promise<Inventory> {
   const names = hostNames(servers);
   await removeHosts(names, () => {});
   const inventory = {
     ...(await labUp(currentLab(), { names, disk: undefined, promise: undefined, logProgress: () => {} })),
   };
   await inParallel(4, names, (host) => countSsh(currentLab(), host));
-  if (images === "preloaded")
-    await loadImages({
-      plan: await loadPlan({ stack: "bench", label: "bench", file: join(root, file), folder: root }),
-    });
   if (roundTripMs !== undefined)
     for (const [name, server] of Object.entries(inventory)) {
       const proxy = await delayProxy({ host: server.address, port: server.ssh.port }, roundTripMs);
