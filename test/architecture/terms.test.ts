@@ -34,8 +34,6 @@ const exceptions: readonly { readonly text: RegExp; readonly files?: RegExp }[] 
   { text: /(?<=[."])verbs?\b|\bverbs?(?=[:,)}]| }| ===)/g, files: /kubernetes/ },
   // Names and versions of the lab's stub images.
   { text: /-stand-in\b/g },
-  // The only page that refers to the source documents.
-  { text: /the manual/gi, files: /source-documents\.md$/ },
 ];
 
 /** This file, lock files, and the fixture package, whose checksum is a resource input. */

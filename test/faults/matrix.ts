@@ -1,29 +1,29 @@
 /** The matrix of docs/reference/tested.md. */
 import { isStub, type RecordedResult } from "./result.js";
 
-/** A fixed text, or the evidence outside CI: scenarios, and the dates on which runs by hand on real programs were recorded. */
+/** A fixed text, or the evidence outside CI: scenarios, and `manual` for a run by hand on real programs. */
 type Cell = "CI" | "full" | "stub" | "n/a" | readonly string[];
 
 const columns = ["Raft", "Kafka", "BFT", "Kubernetes", "FISCO BCOS 3.x", "FISCO BCOS 2.9", "WeFe 3.8"];
 
 const features: Readonly<Record<string, readonly Cell[]>> = {
-  Deploy: ["CI", "CI", ["bft-changed"], "CI", ["fisco-rotated", "fisco-sm"], ["2026-12-26"], "stub"],
+  Deploy: ["CI", "CI", ["bft-changed"], "CI", ["fisco-rotated", "fisco-sm"], ["manual"], "stub"],
   "Rolling update": [
     "CI",
     "full",
     ["bft-changed"],
     ["kubernetes-upgraded"],
     ["fisco-upgraded", "fisco-rotated"],
-    ["2027-01-01"],
+    ["manual"],
     "stub",
   ],
   "Add a node": [
     ["raft-changed"],
     "full",
     ["bft-changed"],
-    ["2026-12-25"],
+    ["manual"],
     ["fisco-rotated", "fisco-sm"],
-    ["2026-12-26"],
+    ["manual"],
     ["wefe-changed"],
   ],
   "Upgrade the nodes' version": [
@@ -37,17 +37,17 @@ const features: Readonly<Record<string, readonly Cell[]>> = {
   ],
   "Migrate from this consensus": [["fabric-upgraded"], ["kafka-migrated"], "n/a", "n/a", "n/a", "n/a", "n/a"],
   "Chaincode from source": ["CI", [], [], ["kubernetes-upgraded"], "n/a", "n/a", "n/a"],
-  Hibernate: [["2026-12-25"], ["2026-12-31"], [], ["2027-01-02"], ["2026-12-26"], "stub", "stub"],
-  "Rebuild a node": ["CI", ["broker-disks-lost"], "n/a", ["2026-12-25"], ["2027-01-01"], "stub", "n/a"],
-  "Replace a lost server": ["CI", ["2026-12-26"], [], [], ["fisco-server-lost"], [], []],
+  Hibernate: [["manual"], ["manual"], [], ["manual"], ["manual"], "stub", "stub"],
+  "Rebuild a node": ["CI", ["broker-disks-lost"], "n/a", ["manual"], ["manual"], "stub", "n/a"],
+  "Replace a lost server": ["CI", ["manual"], [], [], ["fisco-server-lost"], [], []],
   "`recover quorum`": [["raft-quorum-lost"], "n/a", "n/a", ["kubernetes-quorum-lost"], "n/a", "n/a", "n/a"],
   "Back up and restore": [
     "CI",
     ["kafka-backup"],
     ["fabric-upgraded"],
     ["kubernetes-backup"],
-    ["2027-01-01", "fisco-backup", "fisco-sm-backup"],
-    ["2027-01-01"],
+    ["manual", "fisco-backup", "fisco-sm-backup"],
+    ["manual"],
     ["wefe-backup"],
   ],
   "Renew expired certificates": [
@@ -59,10 +59,10 @@ const features: Readonly<Record<string, readonly Cell[]>> = {
     [],
     "n/a",
   ],
-  Revoke: ["CI", ["kafka-revoked"], ["fabric-upgraded"], ["2026-12-31"], "n/a", "n/a", "n/a"],
+  Revoke: ["CI", ["kafka-revoked"], ["fabric-upgraded"], ["manual"], "n/a", "n/a", "n/a"],
   "Rotate keys and CAs": [
     "CI",
-    ["2026-12-29"],
+    ["manual"],
     [],
     ["kubernetes-rotated"],
     ["fisco-rotated", "fisco-sm"],
@@ -71,37 +71,33 @@ const features: Readonly<Record<string, readonly Cell[]>> = {
   ],
   "SM cryptography": ["n/a", "n/a", "n/a", "n/a", ["fisco-sm"], "n/a", "n/a"],
   "External signer": ["CI", [], [], [], "n/a", "n/a", "n/a"],
-  "Client CAs": [["2027-01-01"], [], [], [], "n/a", "n/a", "n/a"],
+  "Client CAs": [["manual"], [], [], [], "n/a", "n/a", "n/a"],
   "Other owners": ["CI", [], [], ["three-owners"], ["fisco-partners"], "n/a", ["wefe-partners"]],
   Alerts: [
     "CI",
     ["kafka-monitored"],
     ["bft-monitored"],
     ["kubernetes-monitored"],
-    ["2027-01-01", "fisco-sm-monitored"],
+    ["manual", "fisco-sm-monitored"],
     "stub",
     "stub",
   ],
   Dashboard: ["CI", [], [], [], "stub", "stub", []],
 };
 
-const isDate = (evidence: string) => /^\d/.test(evidence);
-
 /** The scenarios that the matrix refers to. */
 export const matrixScenarios = Object.values(features)
   .flat()
-  .flatMap((cell) => (typeof cell === "string" ? [] : cell.filter((one) => !isDate(one))));
+  .flatMap((cell) => (typeof cell === "string" ? [] : cell.filter((one) => one !== "manual")));
 
-/** Returns the date of the newest run on a real program. A stub counts only if there is none. */
+/** Returns the best evidence of a run on a real program. A stub counts only if there is none. */
 export function describeCell(cell: Cell, results: readonly RecordedResult[]): string {
   if (typeof cell === "string") return cell;
   const own = results.filter(({ name }) => cell.includes(name));
-  const [newest] = [
-    ...cell.filter(isDate).map((at) => ({ at, problems: [] })),
-    ...own.filter((one) => !isStub(one)),
-  ].sort((a, b) => b.at.localeCompare(a.at));
-  if (!newest) return own.some(({ problems }) => problems.length === 0) ? "stub" : "untested";
-  return `${newest.problems.length > 0 ? "**failed** " : ""}${newest.at.slice(0, 10)}`;
+  const [newest] = own.filter((one) => !isStub(one)).sort((a, b) => b.at.localeCompare(a.at));
+  if (newest) return newest.problems.length > 0 ? "**failed**" : "scenario";
+  if (cell.includes("manual")) return "manual";
+  return own.some(({ problems }) => problems.length === 0) ? "stub" : "untested";
 }
 
 export function featureMatrix(results: readonly RecordedResult[]): { header: string[]; rows: string[][] } {

@@ -34,20 +34,17 @@ const load = {
   seconds: 130,
 };
 
-test("the report shows each result with its commit, and lists the scenarios without one", () => {
+test("the report shows each result, and lists the scenarios without one", () => {
   const report = renderReport(scenarios, [
-    result("cut", { load, rerun: "nothing", notes: ["whole after 12 s"] }),
-    result("key", { commit: "unknown", addedIn: "def", problems: ["it was | not\nrefused"] }),
+    result("cut", { load, rerun: "nothing" }),
+    result("key", { problems: ["it was | not\nrefused"] }),
   ]);
   expect(report).toContain("1 of 2 survived, 0 of them on stubs; 1 more");
-  expect(report).toContain("| a host is cut off | Fabric | yes | 120 | 0 | 7 | 21.3 | nothing | abc-dirty |");
+  expect(report).toContain("| `cut` | a host is cut off | Fabric | yes | 120 | 0 | 7 | 21.3 | nothing |");
   expect(report).toContain(
-    "| wrong key | Fabric | **no** | - | - | - | - | no re-run | unknown (added in def) |",
+    "| wrong key | Fabric | **no**: it was \\| not / refused | - | - | - | - | no re-run |",
   );
   expect(report).toContain("## Scenarios without a result\n\n- `sshd`: stock sshd\n");
-  expect(report).toContain("- whole after 12 s");
-  expect(report).toContain("- **problem**: it was | not / refused");
-  expect(report).toContain("3 unknown to their client (2 of them in all ledgers, 1 in none)");
 });
 
 test("a later result replaces the earlier result of the same scenario, and other results are retained", () => {
@@ -71,12 +68,12 @@ test.each([
   { results: [result("cut", { program: "stub of Fabric" })], byHand: undefined, text: "stub" },
   {
     results: [result("cut", { program: "stub of Fabric", ...newer })],
-    byHand: "2026-01-01",
-    text: "2026-01-01",
+    byHand: "manual",
+    text: "manual",
   },
-  { results: [result("cut"), result("key", newer)], byHand: "2026-01-01", text: "2026-01-02" },
-  { results: [result("cut", { problems: ["lost"] })], byHand: "2026-01-01", text: "**failed** 2026-01-02" },
-])("the matrix shows the newest run on a real program: $text", ({ results, byHand, text }) => {
+  { results: [result("cut"), result("key", newer)], byHand: "manual", text: "scenario" },
+  { results: [result("cut", { problems: ["lost"] })], byHand: "manual", text: "**failed**" },
+])("the matrix shows the best run on a real program: $text", ({ results, byHand, text }) => {
   expect(describeCell([...(byHand ? [byHand] : []), "cut"], results)).toBe(text);
 });
 

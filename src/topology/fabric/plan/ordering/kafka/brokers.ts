@@ -37,7 +37,7 @@ const logging = propertiesFile("log4j.properties", {
   "log4j.logger.kafka.request.logger": "WARN",
 });
 
-/** Plans the brokers in id order. docs/reference/source-documents.md lists the settings' source and deviations. */
+/** Plans the brokers in id order. docs/networks/fabric.md lists where their settings differ from the usual ones. */
 export function planKafka(context: KafkaContext, zookeeper: readonly ZooKeeperMember[]): KafkaMember[] {
   const { kafka, replicas, minInSync, batch, kafkaProperties } = context.fabric.ordering;
   const { placement } = context;
