@@ -123,7 +123,7 @@ export const collectionUpgraded = deployedByPrevious(
     title:
       "release 0.3.0 deploys Raft with collections; this release rebuilds a peer, and then upgrades the network under load",
     holds:
-      "the rebuild restarts no other peer; the update waits for the stated access; nothing is lost or replaced but the peers' containers; a non-member cannot read; 0.3.0 refuses the state",
+      "the rebuild restarts no other peer; the update waits for the stated access; nothing is lost or replaced but the nodes' containers; a non-member cannot read; 0.3.0 refuses the state",
   },
   withCollections(1, [accounts, prices]),
   async (stage) => {
@@ -170,7 +170,7 @@ export const kafkaUpgraded = deployedByPrevious(
     name: "kafka-upgraded",
     title: "release 0.3.0 deploys Kafka without TLS, and this release upgrades it under load",
     holds:
-      "the update waits for `tls: false`; nothing is lost or replaced but the peers' containers; 0.3.0 refuses the state",
+      "the update waits for `tls: false`; nothing is lost or replaced but the nodes' containers; 0.3.0 refuses the state",
   },
   (config) => {
     const { organization } = config["consortium:fabric"].ordering;

@@ -76,11 +76,14 @@ export const setUpKilled: Scenario = {
   },
 };
 
+/** A resumed update may print fewer resources than the first would have, and would then never reach a later point. */
+const lastResources = 4;
+
 /** Returns a round's kill points in ascending order. Each is the number of resources started before the kill. */
 export function killPoints(round: number, total: number, chance: Random): number[] {
   return Array.from({ length: kills }, (_, index) => index)
     .filter((index) => index % rounds === round)
-    .map((index) => Math.max(1, Math.floor((total * (index + chance())) / kills)));
+    .map((index) => Math.max(1, Math.floor(((total - lastResources) * (index + chance())) / kills)));
 }
 
 /** Kills the update once `moment` server resources have been started in total, then runs `recover update`. */
