@@ -30,7 +30,10 @@ export async function compare(contenders: readonly Contender[], runs: number): P
     const cells = (other: number[]) =>
       other.length === 0
         ? ["", ""]
-        : [median(other).toFixed(1), `**${(median(own) / median(other)).toFixed(2)}**`];
+        : [
+            median(other).toFixed(1),
+            median(other) === 0 ? "" : `**${(median(own) / median(other)).toFixed(2)}**`,
+          ];
     return [title, median(own).toFixed(1), ...others.flatMap(cells)];
   });
   const headings = contenders.flatMap(({ title }, index) => (index === 0 ? [title] : [title, "ratio"]));

@@ -26,7 +26,13 @@ const named = <T>(prefix: string, count: number, entry: (nth: number) => T) =>
 
 /** Three orderers and three peer servers. All organisations are in all channels, and the first channel has the chaincodes. */
 function settingsOf({ organizations, channels, users, chaincodes }: typeof usual): object {
-  const { servers, fabric, ...rest } = generatedNetwork({ servers: 6, organizations: 1, channels: 1 });
+  // The trial tier needs no `backup`, and 0.3.0 does not accept its value.
+  const {
+    servers,
+    fabric,
+    backup: _,
+    ...rest
+  } = generatedNetwork({ servers: 6, organizations: 1, channels: 1 });
   const members = named("Org", organizations, (nth) => ({
     domain: `org${nth}.example.com`,
     anchors: ["peer0"],

@@ -118,9 +118,9 @@ describe("the first up", () => {
     // The peers of a new network do not wait for the orderers.
     if (hasState) expect(last(orderers)).toBeLessThan(first(peers));
     else expect(first(peers)).toBeLessThan(first(orderers));
-    // One each for the provider, the hooks and Docker. With a state, the update first reads the leases.
+    // One each for the provider, the hooks and Docker, and one more if the hooks were idle for long. With a state, the update first reads the leases.
     const logins = Math.max(...Object.values(newLogins(before, await countLogins())));
-    expect(logins).toBeLessThanOrEqual(hasState ? 4 : 3);
+    expect(logins).toBeLessThanOrEqual(hasState ? 5 : 4);
   });
 
   test("leaves A=10 and B=20 on every peer", async () => {

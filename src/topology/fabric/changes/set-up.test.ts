@@ -42,6 +42,7 @@ test("status reports the short timeout until the set-up ends, and a manual timeo
     unfinishedSetUps(fabric, storedStatus([created]), new Map([["mychannel", config]]));
   expect(findings(short)).toMatchObject([{ level: "warn", next: "pulumi up" }]);
   expect(findings(root)).toEqual([]);
+  expect(unfinishedSetUps(fabric, storedStatus([]), new Map([["removed", short]]))).toEqual([]);
   expect(withBatchTimeout(short, 17, timeoutMs)?.toObject()).toEqual(root.toObject());
   expect(withBatchTimeout(root, 17, 5000)).toBeUndefined();
 });

@@ -41,14 +41,18 @@ export function setUpSteps(
   return { begins, ends: begins };
 }
 
-/** Reports the channels that an update has left with {@link setUpTimeoutMs}. @param configs their configurations */
+/**
+ * Reports the channels that an update has left with {@link setUpTimeoutMs}. No update changes one that the stack file lacks.
+ * @param configs their configurations
+ */
 export function unfinishedSetUps(
-  { ordering: { batch } }: FabricPlan,
+  { ordering: { batch }, channels }: FabricPlan,
   status: Status,
   configs: ReadonlyMap<string, common.ConfigGroup>,
 ): StatusFinding[] {
   return [...configs]
     .filter(([channel]) => batch.timeoutMs !== setUpTimeoutMs && !isComplete(status, channel))
+    .filter(([channel]) => channels.some(({ name }) => name === channel))
     .filter(([, root]) => hasBatchTimeout(root, setUpTimeoutMs))
     .map(([channel]) => ({
       level: "warn",
