@@ -3,8 +3,8 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { stubServer } from "../../test/support/components/stub-server.js";
 import { type PrepareArgs, prepareScript } from "./prepare-script.js";
-import { stubServer } from "./testing.js";
 
 const { stub, run, calls, withEngine } = stubServer(() => root);
 

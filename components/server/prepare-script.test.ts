@@ -14,8 +14,8 @@ import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { removeScript } from "../../src/actions/teardown/remove-script.js";
 import { markerHashOf } from "../../src/topology/health/drift/marker.js";
+import { stubServer } from "../../test/support/components/stub-server.js";
 import { prepareScript } from "./prepare-script.js";
-import { stubServer } from "./testing.js";
 
 const args = { stack: "prod", networkId: "3f9a", user: "root" };
 
