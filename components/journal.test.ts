@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 import { pidScope } from "../src/runtime/process-id.js";
-import { storedJournal, storedStatus } from "../src/state/testing.js";
+import { storedJournal, storedStatus } from "../test/support/state/stored.js";
 import { currentMode, obeyJournal } from "./journal.js";
 
 const own = { scope: "recovery", host: pidScope(), pid: process.pid } as const;

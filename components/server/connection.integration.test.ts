@@ -10,8 +10,8 @@ import { type ProcessResult, run, tryRun } from "../../src/runtime/process.js";
 import { dial } from "../../src/runtime/ssh/index.js";
 import { resolveSshPathsFrom } from "../../src/runtime/ssh/local.js";
 import type { SshTarget } from "../../src/runtime/ssh/target.js";
-import { newKey, startServer, type TestServer } from "../../src/runtime/ssh/test-server.js";
-import { startSshAgent } from "../../src/runtime/ssh/test-sshd.js";
+import { newKey, startServer, type TestServer } from "../../test/support/runtime/ssh-server.js";
+import { startSshAgent } from "../../test/support/runtime/sshd.js";
 import { dockerSshOptions, refuseOldOpenSsh } from "./connection.js";
 
 // An earlier test file in this process may have set it.

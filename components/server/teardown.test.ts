@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { storedCommand, storedStatus } from "../../src/state/testing.js";
+import { storedCommand, storedStatus } from "../../test/support/state/stored.js";
 import { deliveredImages, formerServers } from "./teardown.js";
 
 const hosts = (names: string) =>

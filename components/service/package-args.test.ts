@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { bridgedService, plainService } from "../../src/topology/testing/bridged.js";
+import { bridgedService, plainService } from "../../test/support/topology/bridged.js";
 import { bindArgs, extraUlimits, packageArgs } from "./package-args.js";
 
 test("a service without package options adds no container arguments", () => {

@@ -2,8 +2,8 @@ import * as pulumi from "@pulumi/pulumi";
 import { describe, expect, test } from "vitest";
 import type { PlannedService } from "../../src/topology/plan/model/service.js";
 import { planNetwork } from "../../src/topology/plan/plan.js";
-import { bridgedService } from "../../src/topology/testing/bridged.js";
-import { referenceStack, settingsOf } from "../../src/topology/testing/stack.js";
+import { bridgedService } from "../../test/support/topology/bridged.js";
+import { referenceStack, settingsOf } from "../../test/support/topology/stack.js";
 import { describeContainer } from "./service.js";
 
 const network = { stack: "prod", id: pulumi.output("3f9a") };

@@ -1,10 +1,10 @@
 /** Compares the operations on the demo with another checkout and with the floor, and values of `--parallel`. */
 
 import { join } from "node:path";
-import { selecting } from "../../src/cli/testing.js";
 import { root } from "../../src/runtime/checkout.js";
 import { inParallel } from "../../src/runtime/in-parallel.js";
 import { run } from "../../src/runtime/process.js";
+import { selecting } from "../../test/support/cli/cli.js";
 import { generatedNetwork } from "../../test/support/simulated/network.js";
 import type * as simulated from "../../test/support/simulated/stack.js";
 import { currentLab } from "../lab/lab.js";

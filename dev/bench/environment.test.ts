@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { loadStack, readStackFile } from "../../src/config/load.js";
 import { checkoutPath, root } from "../../src/runtime/checkout.js";
 import { checkStack } from "../../src/topology/rules/check.js";
-import { bigServer } from "../../src/topology/rules/testing/stack.js";
+import { bigServer } from "../../test/support/topology/rules/stack.js";
 import { hostNames } from "../lab/names.js";
 import { findOtherStack, imagesByServer, stackOf } from "./environment.js";
 import { type Size, serverCount } from "./schedule.js";

@@ -4,11 +4,11 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { loadStack, readStackFile } from "../../src/config/load.js";
 import { readBlock } from "../../src/protocols/fabric/blocks/index.js";
-import { raftChannel } from "../../src/protocols/fabric/blocks/testing/network.js";
 import { checkoutPath, root } from "../../src/runtime/checkout.js";
-import { storedAction } from "../../src/state/testing.js";
 import { planNetwork } from "../../src/topology/plan/plan.js";
-import { bigServer } from "../../src/topology/rules/testing/stack.js";
+import { raftChannel } from "../../test/support/protocols/blocks/network.js";
+import { storedAction } from "../../test/support/state/stored.js";
+import { bigServer } from "../../test/support/topology/rules/stack.js";
 import { writeRaft } from "./recipe-raft.js";
 
 function raftPlan() {

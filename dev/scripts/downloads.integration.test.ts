@@ -2,8 +2,8 @@ import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { startMirror } from "../../src/actions/images/testing/mirror.js";
-import { writeLegacyArchive } from "../../src/artifacts/images/testing/archives.js";
+import { startMirror } from "../../test/support/actions/images/mirror.js";
+import { writeLegacyArchive } from "../../test/support/artifacts/archives.js";
 import { imageDownload } from "./downloads.js";
 
 test("the weekly check fails for a missing tag, and for a missing architecture", async () => {

@@ -3,7 +3,7 @@ import type { ServerResponse } from "node:http";
 import { createServer } from "node:https";
 import type { AddressInfo, Socket } from "node:net";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { serverIdentity } from "../../src/actions/images/testing/certificates.js";
+import { serverIdentity } from "../../test/support/actions/images/certificates.js";
 import { fetchUrl, proxyUrl } from "./download.js";
 
 function stubEnv(variables: Readonly<Record<string, string>>): void {

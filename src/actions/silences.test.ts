@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { plan } from "../topology/health/status/testing.js";
+import { plan } from "../../test/support/topology/observations.js";
 import type { PlannedService } from "../topology/plan/model/service.js";
 import { Silences } from "./silences.js";
 

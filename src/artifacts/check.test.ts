@@ -4,11 +4,11 @@ import { join } from "node:path";
 import { beforeAll, expect, test } from "vitest";
 import { deployTar } from "../../dev/lab/wefe-package/build.js";
 import { packageTags } from "../../dev/lab/wefe-package/tags.js";
+import { writeManyImages } from "../../test/support/artifacts/archives.js";
+import { wefeStack } from "../../test/support/topology/wefe/stack.js";
 import { loadStack } from "../config/load.js";
 import { sha256 } from "../protocols/formats/sha256.js";
-import { wefeStack } from "../topology/wefe/testing/stack.js";
 import { checkWithPackages } from "./check.js";
-import { writeManyImages } from "./images/testing/archives.js";
 
 /*
  * Validates a stack with a vendor's package as `validate`, `pulumi preview` and the other commands do. The package

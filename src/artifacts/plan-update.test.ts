@@ -1,11 +1,11 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { minimal, sourceProject } from "../../test/support/artifacts/chaincode-project.js";
+import { storedAction, storedStatus } from "../../test/support/state/stored.js";
+import { referenceStack } from "../../test/support/topology/stack.js";
 import { loadStack } from "../config/load.js";
-import { storedAction, storedStatus } from "../state/testing.js";
 import { fabricNetworkType } from "../topology/fabric/network-type.js";
-import { referenceStack } from "../topology/testing/stack.js";
-import { minimal, sourceProject } from "./fabric/testing/project.js";
 import { planUpdate, planWithoutArtifacts } from "./plan-update.js";
 
 test("the missing source of a deployed chaincode refuses the update, but not a pending revocation", async () => {

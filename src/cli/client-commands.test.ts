@@ -3,12 +3,12 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { selecting } from "../../test/support/cli/cli.js";
+import { fabricPlanOf, referenceStack } from "../../test/support/topology/stack.js";
 import { ConnectionPool } from "../runtime/connection-pool.js";
 import { connectionProfile } from "../topology/fabric/plan/profile.js";
-import { fabricPlanOf, referenceStack } from "../topology/testing/stack.js";
 import { verifyAll } from "./commands/verify.js";
 import { createProgram } from "./program.js";
-import { selecting } from "./testing.js";
 
 /* Runs `verify` and `sdk` in this process on stacks with Fabric, a chain or both. Pulumi is a stub. */
 

@@ -2,16 +2,16 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from "vitest";
+import { selecting, writeStackFile } from "../../test/support/cli/cli.js";
+import { useLimits } from "../../test/support/runtime/limits.js";
 import {
   type Fault,
   startAgent,
   startServer,
   type TestAgent,
   type TestServer,
-} from "../runtime/ssh/test-server.js";
-import { useLimits } from "../runtime/testing.js";
+} from "../../test/support/runtime/ssh-server.js";
 import { createProgram } from "./program.js";
-import { selecting, writeStackFile } from "./testing.js";
 
 /* Runs the read-only commands while one of two servers is faulty. `up1` is this machine, with an empty Docker stub. */
 

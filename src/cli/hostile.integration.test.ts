@@ -2,12 +2,17 @@ import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from "node:
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
+import { leafCommands, writeStackFile } from "../../test/support/cli/cli.js";
+import {
+  startAgent,
+  startServer,
+  type TestAgent,
+  type TestServer,
+} from "../../test/support/runtime/ssh-server.js";
 import { quotedText } from "../operations/text/lines.js";
 import { sanitizeStream } from "../runtime/sanitize-stream.js";
 import { messageOf } from "../runtime/ssh/errors.js";
-import { startAgent, startServer, type TestAgent, type TestServer } from "../runtime/ssh/test-server.js";
 import { createProgram } from "./program.js";
-import { leafCommands, writeStackFile } from "./testing.js";
 
 /*
  * Runs every command against a server whose Docker output contains terminal escape sequences (title, clipboard), a

@@ -2,12 +2,12 @@ import { closeSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync }
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import type { TestAgent, TestServer } from "../runtime/ssh/test-server.js";
-import { startAgent, startServer } from "../runtime/ssh/test-server.js";
-import { journalWith } from "../state/testing.js";
-import { referenceStack } from "../topology/testing/stack.js";
-import { FakeServers } from "./testing/ensemble.js";
-import { selecting, spawnCli } from "./testing.js";
+import { selecting, spawnCli } from "../../test/support/cli/cli.js";
+import { FakeServers } from "../../test/support/cli/ensemble.js";
+import type { TestAgent, TestServer } from "../../test/support/runtime/ssh-server.js";
+import { startAgent, startServer } from "../../test/support/runtime/ssh-server.js";
+import { journalWith } from "../../test/support/state/stored.js";
+import { referenceStack } from "../../test/support/topology/stack.js";
 
 /* Runs the CLI against fake servers over SSH. Their orderers and peers report no block height. */
 

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { selecting, writeInvalidStackFile } from "./testing.js";
+import { selecting, writeInvalidStackFile } from "../../test/support/cli/cli.js";
 
 const project = join(import.meta.dirname, "../..");
 let directory = "";

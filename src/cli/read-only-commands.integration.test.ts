@@ -2,9 +2,14 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { startAgent, startServer, type TestAgent, type TestServer } from "../runtime/ssh/test-server.js";
-import { freePort } from "../runtime/testing/ports.js";
-import { selecting, spawnCli, writeStackFile } from "./testing.js";
+import { selecting, spawnCli, writeStackFile } from "../../test/support/cli/cli.js";
+import { freePort } from "../../test/support/runtime/ports.js";
+import {
+  startAgent,
+  startServer,
+  type TestAgent,
+  type TestServer,
+} from "../../test/support/runtime/ssh-server.js";
 
 /*
  * Runs the CLI over a real SSH connection to this machine, where `docker` is a stub. One server of the stack is up,

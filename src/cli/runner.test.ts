@@ -5,22 +5,22 @@ import { join } from "node:path";
 import type { Command } from "commander";
 import { afterEach, assert, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { issue } from "../../dev/lab/stubs/testing/certificates.js";
+import { newChain, storedNetwork } from "../../test/support/actions/fabric/stored-network.js";
+import { leafCommands, selecting } from "../../test/support/cli/cli.js";
+import { FakeServers } from "../../test/support/cli/ensemble.js";
+import { bundleText, invitationText } from "../../test/support/protocols/blocks/bundles.js";
+import { organization, origin, raftChannel } from "../../test/support/protocols/blocks/network.js";
+import { signUpdate } from "../../test/support/protocols/blocks/signed.js";
+import { journalWith, storedCommand } from "../../test/support/state/stored.js";
+import { fabricPlanOf, referenceStack } from "../../test/support/topology/stack.js";
 import * as storedNodes from "../actions/fabric/ledger/stored-nodes.js";
-import { newChain, storedNetwork } from "../actions/fabric/testing/stored-network.js";
 import { readRecordScript } from "../actions/records/server-record.js";
 import type { StackInput } from "../config/schema.js";
 import { channelRoot, configUpdate, genesisBlock, signedUpdate } from "../protocols/fabric/blocks/index.js";
-import { bundleText, invitationText } from "../protocols/fabric/blocks/testing/bundles.js";
-import { organization, origin, raftChannel } from "../protocols/fabric/blocks/testing/network.js";
-import { signUpdate } from "../protocols/fabric/blocks/testing/signed.js";
 import type { OpenVolume } from "../runtime/volume.js";
-import { journalWith, storedCommand } from "../state/testing.js";
 import { connectionProfile } from "../topology/fabric/plan/profile.js";
 import * as fabricStatus from "../topology/fabric/state/status.js";
-import { fabricPlanOf, referenceStack } from "../topology/testing/stack.js";
 import { createProgram } from "./program.js";
-import { FakeServers } from "./testing/ensemble.js";
-import { leafCommands, selecting } from "./testing.js";
 
 /* Runs the commands in this process against fake servers. Pulumi, the state and Docker's listings are stubs. */
 
@@ -62,7 +62,7 @@ vi.mock("../runtime/volume.js", async (original) => ({
   },
 }));
 vi.mock("../operations/stack/current-state.js", async () => {
-  const testing = await import("../state/testing.js");
+  const testing = await import("../../test/support/state/stored.js");
   const servers = [{ name: "lost", ssh: { host: "127.0.0.1", port: 1, user: "root", hostKey: "" } }];
   const resources = [
     { urn: "::network-id", type: "random:index/randomId:RandomId", outputs: { hex: "3f9a" } },

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { projectText, writeProject } from "./pulumi/testing.js";
+import { projectText, writeProject } from "../../test/support/config/project.js";
 import { hasNoSettings, readStackFile } from "./stack-file.js";
 
 let directory = "";

@@ -1,8 +1,8 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { referenceStack, settingsOf } from "../../test/support/topology/stack.js";
 import { loadStack, readStackFile } from "../config/load.js";
 import { planNetwork } from "../topology/plan/plan.js";
-import { referenceStack, settingsOf } from "../topology/testing/stack.js";
 import { selectService, selectServices } from "./selection.js";
 
 const project = join(import.meta.dirname, "../..");

@@ -1,7 +1,7 @@
 import { createServer, type Socket } from "node:net";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
+import { newKey, startAgent, type TestAgent } from "../../test/support/runtime/ssh-server.js";
 import { ConnectionPool } from "./connection-pool.js";
-import { newKey, startAgent, type TestAgent } from "./ssh/test-server.js";
 
 let agent: TestAgent;
 beforeAll(async () => {

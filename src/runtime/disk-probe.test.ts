@@ -3,9 +3,9 @@ import { mkdtempSync, readdirSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
+import { useLimits } from "../../test/support/runtime/limits.js";
 import { probeDisks } from "./disk-probe.js";
 import type { ExecOptions, ExecResult } from "./ssh/index.js";
-import { useLimits } from "./testing.js";
 
 useLimits({ diskSeconds: 1 });
 

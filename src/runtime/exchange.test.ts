@@ -2,8 +2,8 @@ import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
 import { Duplex } from "node:stream";
 import { afterEach, describe, expect, test } from "vitest";
+import { useLimits } from "../../test/support/runtime/limits.js";
 import { exchange, httpGet, httpGetUpTo, httpPost, persistentPost, shortReason } from "./exchange.js";
-import { useLimits } from "./testing.js";
 
 let server: Server | undefined;
 afterEach(() => {

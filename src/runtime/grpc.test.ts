@@ -4,8 +4,8 @@ import net, { type AddressInfo, connect } from "node:net";
 import { PassThrough } from "node:stream";
 import { setTimeout } from "node:timers/promises";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { useLimits } from "../../test/support/runtime/limits.js";
 import { GrpcError, grpcCall } from "./grpc.js";
-import { useLimits } from "./testing.js";
 
 const request = "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout - -subj /CN=peer0";
 const pem = execFileSync("openssl", request.split(" "), { encoding: "utf8", stdio: "pipe" });

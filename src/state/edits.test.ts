@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
+import { storedAction, storedCommand } from "../../test/support/state/stored.js";
 import { forgetServer } from "./edits.js";
 import { statusIn } from "./status.js";
-import { storedAction, storedCommand } from "./testing.js";
 
 const urn = (type: string, name: string) => `urn:pulumi:prod::consortium::${type}::${name}`;
 const target = (host: string) => ({ host, port: 22, user: "root", hostKey: "ssh-ed25519 AAAA" });

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { z } from "zod";
+import { storedResource, storedStatus } from "../../test/support/state/stored.js";
 import { requireFormat } from "./format.js";
 import { readRecords } from "./read.js";
-import { storedResource, storedStatus } from "./testing.js";
 
 const stash = (urn: string, input: unknown) => ({ urn, type: "pulumi:index:Stash", outputs: { input } });
 const revision = storedResource("consortium:index:Revision", "revision", {});

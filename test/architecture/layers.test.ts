@@ -84,7 +84,7 @@ describe("the layers", () => {
   });
 
   test("generic code and each network type have the same folders in the topology layer", () => {
-    const folders = ["plan", "rules", "changes", "health", "state", "testing", "properties"];
+    const folders = ["plan", "rules", "changes", "health", "state", "properties"];
     const known = new RegExp(
       `^src/topology/((fabric|fisco|wefe)/)?((${folders.join("|")})/|(network-type|networks|state)\\.)`,
     );

@@ -10,7 +10,7 @@ import { stackSchema } from "../../src/config/schema.js";
 import { metaOf, schemaAt, unwrap } from "../../src/config/schema-walk.js";
 import { parseYaml } from "../../src/config/yaml/yaml-file.js";
 import { checkStack } from "../../src/topology/rules/check.js";
-import { bigServer } from "../../src/topology/rules/testing/stack.js";
+import { bigServer } from "../support/topology/rules/stack.js";
 
 /*
  * A password in the wrong field of a stack file is rejected, and no error message echoes it. Public values, such as

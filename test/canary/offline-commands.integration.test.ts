@@ -3,8 +3,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { validateFile } from "../../src/cli/commands/validate.js";
-import { selecting, spawnCli, writeStackFile } from "../../src/cli/testing.js";
 import { planReport } from "../../src/operations/inspect/plan.js";
+import { selecting, spawnCli, writeStackFile } from "../support/cli/cli.js";
 import { canaryOf, newCanaryValue } from "./canary.js";
 
 /* No offline command prints a plaintext password from the stack file, whether or not it is in the right field. */

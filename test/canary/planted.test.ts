@@ -5,7 +5,7 @@ import { ConfigurationError, loadStack, readStackFile } from "../../src/config/l
 import { stackSchema } from "../../src/config/schema.js";
 import { renderServices } from "../../src/topology/plan/render.js";
 import { checkStack } from "../../src/topology/rules/check.js";
-import { bigServer } from "../../src/topology/rules/testing/stack.js";
+import { bigServer } from "../support/topology/rules/stack.js";
 import { withSecrets } from "./secret-fields.js";
 
 /*

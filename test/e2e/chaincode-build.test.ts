@@ -9,9 +9,9 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { ensureImages } from "../../dev/lab/images/build.js";
 import { buildImage } from "../../src/actions/images/build.js";
 import { localDocker } from "../../src/actions/images/docker-cli.js";
-import { type Files, sourceProject } from "../../src/artifacts/fabric/testing/project.js";
 import { cachePath } from "../../src/runtime/checkout.js";
 import { run, tryRun } from "../../src/runtime/process.js";
+import { type Files, sourceProject } from "../support/artifacts/chaincode-project.js";
 
 function project(files: Files) {
   const created = sourceProject(files, { build: { memory: "1GiB" } }, { archives: cachePath("images") });

@@ -5,7 +5,7 @@ import { dirname, join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { cachePath } from "../../src/runtime/checkout.js";
 import { run, tryRun } from "../../src/runtime/process.js";
-import { fabricPlanOf, referenceStack } from "../../src/topology/testing/stack.js";
+import { fabricPlanOf, referenceStack } from "../support/topology/stack.js";
 
 /** Runs `script` in a service's container, whose volumes each hold a private file `old` that belongs to `owner`. */
 async function start(name: string, image: string, owner: number, script: string) {

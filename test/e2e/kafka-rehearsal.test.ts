@@ -12,10 +12,10 @@ import { withSandbox } from "../../src/operations/servers/sandbox.js";
 import { cachePath } from "../../src/runtime/checkout.js";
 import { ConnectionPool } from "../../src/runtime/connection-pool.js";
 import { commandLine, quote } from "../../src/runtime/ssh/index.js";
-import { startAgent, startServer, type TestServer } from "../../src/runtime/ssh/test-server.js";
 import { volumeDirectory } from "../../src/runtime/volume-directory.js";
 import type { PlannedService } from "../../src/topology/plan/model/service.js";
-import { fabricPlanOf, referenceStack } from "../../src/topology/testing/stack.js";
+import { startAgent, startServer, type TestServer } from "../support/runtime/ssh-server.js";
+import { fabricPlanOf, referenceStack } from "../support/topology/stack.js";
 
 const stack = `alone-${process.pid}`;
 const shell = (script: string) => execSync(script, { encoding: "utf8", stdio: "pipe" }).trim();

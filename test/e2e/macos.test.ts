@@ -14,7 +14,7 @@ import { containerOf, currentLab } from "../../dev/lab/lab.js";
 import { checkoutPath } from "../../src/runtime/checkout.js";
 import { run } from "../../src/runtime/process.js";
 import type { StateExport } from "../../src/state/export.js";
-import { storedResources } from "../../src/state/testing.js";
+import { storedResources } from "../support/state/stored.js";
 import { findLeftovers } from "./support/hosts.js";
 import { balances, LabStack } from "./support/stack.js";
 

@@ -10,9 +10,9 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { docker, execInHost, tryDocker } from "../../dev/lab/docker.js";
 import { up as labUp } from "../../dev/lab/hosts.js";
 import { containerOf, currentLab } from "../../dev/lab/lab.js";
-import { serverIdentity } from "../../src/actions/images/testing/certificates.js";
 import { root } from "../../src/runtime/checkout.js";
 import { run } from "../../src/runtime/process.js";
+import { serverIdentity } from "../support/actions/images/certificates.js";
 import {
   type DownloadHosts,
   downloadHostNames,

@@ -18,7 +18,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { buildPlugins, installPlugins } from "../../dev/providers/build.js";
 import { startPlugin } from "../../dev/providers/conformance/binary.js";
-import { startAgent, type TestAgent } from "../../src/runtime/ssh/test-server.js";
+import { startAgent, type TestAgent } from "../support/runtime/ssh-server.js";
 import type { Spec } from "./plugins/spec.js";
 import { importBusybox } from "./support/busybox.js";
 import { type MachineServer, startMachineServer } from "./support/sshd.js";

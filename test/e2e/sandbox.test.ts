@@ -10,8 +10,8 @@ import type { Sandbox } from "../../src/operations/target-operations.js";
 import { ConnectionPool } from "../../src/runtime/connection-pool.js";
 import { httpGet } from "../../src/runtime/exchange.js";
 import { sleep } from "../../src/runtime/poll.js";
-import { startAgent, startServer, type TestServer } from "../../src/runtime/ssh/test-server.js";
 import type { PlannedService } from "../../src/topology/plan/model/service.js";
+import { startAgent, startServer, type TestServer } from "../support/runtime/ssh-server.js";
 import { importBusybox } from "./support/busybox.js";
 
 const stack = `sandbox-${process.pid}`;

@@ -12,12 +12,12 @@ import {
   type SigningIdentity,
   updateEnvelope,
 } from "../../src/protocols/fabric/blocks/index.js";
-import type { Edit } from "../../src/protocols/fabric/blocks/testing/edits.js";
-import { signUpdate } from "../../src/protocols/fabric/blocks/testing/signed.js";
 import { ordererQuorum } from "../../src/topology/fabric/plan/ordering/orderer.js";
 import { leaderOf } from "../../src/topology/health/quorum/health.js";
 import type { Plan } from "../../src/topology/plan/model/plan.js";
 import type { PlannedQuorum } from "../../src/topology/plan/model/quorum.js";
+import type { Edit } from "../support/protocols/blocks/edits.js";
+import { signUpdate } from "../support/protocols/blocks/signed.js";
 import type { TestEnvironment } from "./test-environment.js";
 
 /** Returns a planned quorum. @throws Error if it does not exist */

@@ -7,9 +7,9 @@ import { validateFile } from "../../src/cli/commands/validate.js";
 import { writeSetting } from "../../src/cli/stack-file/edit-stack-file.js";
 import type { Finding } from "../../src/config/findings.js";
 import { readProject, stackFileIn } from "../../src/config/pulumi/project.js";
-import { projectText, writeProject } from "../../src/config/pulumi/testing.js";
 import { readStackFile } from "../../src/config/stack-file.js";
 import { referencedStack } from "../resources/stack.js";
+import { projectText, writeProject } from "../support/config/project.js";
 
 /* The real Pulumi CLI decides which settings a stack has, and which files it rejects. */
 

@@ -3,12 +3,12 @@ import { expect, test } from "vitest";
 import { stringify } from "yaml";
 import { validateFile } from "../../src/cli/commands/validate.js";
 import type { Finding } from "../../src/config/findings.js";
-import { projectText, writeProject } from "../../src/config/pulumi/testing.js";
 import { withoutSecrets } from "../../src/config/secrets.js";
 import { loadPlanAndSettings } from "../../src/operations/stack/stack-ref.js";
 import { emptyStatus } from "../../src/state/status.js";
 import { changedSettingLines } from "../../src/topology/changes/summary/settings.js";
 import { referencedStack } from "../resources/stack.js";
+import { projectText, writeProject } from "../support/config/project.js";
 
 type Settings = Readonly<Record<string, unknown>>;
 

@@ -7,7 +7,6 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { hasMicromamba } from "../../dev/tools/conda.js";
-import { damagedFile, extended, newChain } from "../../src/actions/fabric/testing/stored-network.js";
 import { backup } from "../../src/config/backup-schema.js";
 import {
   damageOf,
@@ -22,6 +21,7 @@ import {
 import { type BackupStore, storeOf } from "../../src/operations/backup/restic.js";
 import { savedFiles } from "../../src/operations/backup/saved-files.js";
 import { soundCopy } from "../../src/operations/backup/sound-copy.js";
+import { damagedFile, extended, newChain } from "../support/actions/fabric/stored-network.js";
 import { type BackupServer, startBackupServer } from "../support/backup-server.js";
 
 describe.skipIf(!hasMicromamba())("a backup repository", { timeout: 120_000 }, () => {

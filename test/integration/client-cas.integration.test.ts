@@ -13,9 +13,7 @@ import { channelRoot, genesisBlock } from "../../src/protocols/fabric/blocks/ind
 import { create, encode } from "../../src/protocols/fabric/blocks/message.js";
 import { mergeMsp, mspConfig, mspsOf, withCrls } from "../../src/protocols/fabric/blocks/msp.js";
 import { validateIdentity } from "../../src/protocols/fabric/blocks/policy/identity.js";
-import { genesis, organization } from "../../src/protocols/fabric/blocks/testing/network.js";
 import { summarize } from "../../src/protocols/formats/certificate-summary.js";
-import { storedRecord, storedStatus } from "../../src/state/testing.js";
 import { recordClientCas } from "../../src/topology/fabric/changes/pki/client-cas.js";
 import type { CaDatabase } from "../../src/topology/fabric/changes/pki/issued.js";
 import { reconcileRevocations } from "../../src/topology/fabric/changes/pki/revocation.js";
@@ -23,8 +21,10 @@ import { connectionProfile } from "../../src/topology/fabric/plan/profile.js";
 import { sdkBundle } from "../../src/topology/fabric/plan/sdk-bundle.js";
 import { hasFabric } from "../../src/topology/fabric/plan/types.js";
 import { issuedIn } from "../../src/topology/fabric/state/pki.js";
-import { referenceStack } from "../../src/topology/testing/stack.js";
 import { openSslCa } from "../support/client-ca.js";
+import { genesis, organization } from "../support/protocols/blocks/network.js";
+import { storedRecord, storedStatus } from "../support/state/stored.js";
+import { referenceStack } from "../support/topology/stack.js";
 
 const directory = mkdtempSync(join(tmpdir(), "client-ca-"));
 const openssl = (line: string) =>

@@ -9,14 +9,14 @@ import { loadStack } from "../../src/config/load.js";
 import { enroll, signWithKey } from "../../src/protocols/fabric/pki/certificate.js";
 import { summarize } from "../../src/protocols/formats/certificate-summary.js";
 import { emptyStatus } from "../../src/state/status.js";
-import { storedRecord, storedStatus } from "../../src/state/testing.js";
 import { fingerprintsOf } from "../../src/topology/changes/summary/compare.js";
 import { plainUpdate } from "../../src/topology/changes/update-conditions.js";
 import { reconcileRevocations } from "../../src/topology/fabric/changes/pki/revocation.js";
 import { hasFabric } from "../../src/topology/fabric/plan/types.js";
 import { issuedIn } from "../../src/topology/fabric/state/pki.js";
-import { referenceStack } from "../../src/topology/testing/stack.js";
+import { storedRecord, storedStatus } from "../support/state/stored.js";
 import { stored, testCa } from "../support/test-ca.js";
+import { referenceStack } from "../support/topology/stack.js";
 
 const directory = mkdtempSync(join(tmpdir(), "csr-"));
 const openssl = (line: string, input = "") =>

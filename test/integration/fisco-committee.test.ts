@@ -7,7 +7,7 @@ import * as membership from "../../src/actions/fisco/membership.js";
 import * as sealer from "../../src/actions/fisco/sealer.js";
 import * as lease from "../../src/actions/records/lease.js";
 import * as runtime from "../../src/runtime/create-runtime.js";
-import { observedChain } from "../../src/topology/fisco/testing/health.js";
+import { observedChain } from "../support/topology/fisco/health.js";
 
 afterEach(() => vi.restoreAllMocks());
 

@@ -16,14 +16,14 @@ import { sha256 } from "../../src/protocols/formats/sha256.js";
 import { persistentPost } from "../../src/runtime/exchange.js";
 import { run } from "../../src/runtime/process.js";
 import { sdkBundle } from "../../src/topology/fisco/plan/sdk-bundle.js";
+import { airSdkVersion, FiscoSdk } from "../e2e/support/fisco-sdk.js";
 import {
   fourNodes,
   generateFiscoMaterial,
   planOf,
   settingsOf,
   sourcesOf,
-} from "../../src/topology/fisco/testing/chain.js";
-import { airSdkVersion, FiscoSdk } from "../e2e/support/fisco-sdk.js";
+} from "../support/topology/fisco/chain.js";
 
 /** Plans a chain before a CA rotation, or in one of its phases. */
 function chainOf(phase?: "trust" | "reissue" | "complete") {

@@ -11,8 +11,8 @@ import { checkIntermediateCas } from "../../src/topology/fabric/changes/pki/revo
 import { retiredCertificates } from "../../src/topology/fabric/changes/pki/rotation.js";
 import { hasFabric } from "../../src/topology/fabric/plan/types.js";
 import { issuedIn } from "../../src/topology/fabric/state/pki.js";
-import { referenceStack } from "../../src/topology/testing/stack.js";
 import { openSslRoot } from "../support/own-root.js";
+import { referenceStack } from "../support/topology/stack.js";
 
 const directory = mkdtempSync(join(tmpdir(), "intermediate-ca-"));
 afterAll(() => rmSync(directory, { recursive: true }));

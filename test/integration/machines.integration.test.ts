@@ -9,9 +9,9 @@ import { checkoutPath } from "../../src/runtime/checkout.js";
 import { forgetServer } from "../../src/state/edits.js";
 import { withJournal } from "../../src/state/journal.js";
 import { statusIn } from "../../src/state/status.js";
-import { journalWith } from "../../src/state/testing.js";
 import { generatedNetwork } from "../support/simulated/network.js";
 import { SimulatedStack } from "../support/simulated/stack.js";
+import { journalWith } from "../support/state/stored.js";
 
 vi.setConfig({ testTimeout: 300_000, hookTimeout: 300_000 });
 

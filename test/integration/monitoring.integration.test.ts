@@ -13,7 +13,7 @@ import { startExporter } from "../../src/actions/exporter/exporter.js";
 import { run } from "../../src/runtime/process.js";
 import { alarms } from "../../src/topology/health/status/evaluate.js";
 import { type AlertSubject, alertRules, ruleGroupsOf } from "../../src/topology/plan/monitoring/alerts.js";
-import { fabricPlanOf, referenceStack } from "../../src/topology/testing/stack.js";
+import { fabricPlanOf, referenceStack } from "../support/topology/stack.js";
 
 const folder = mkdtempSync(join(tmpdir(), "consortium-monitoring-test-"));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -19,7 +19,7 @@ import { run } from "../../src/runtime/process.js";
 import type { Runtime } from "../../src/runtime/runtime.js";
 import { withAlertmanagerDefaults } from "../../src/topology/plan/monitoring/alertmanager.js";
 import { planNetwork } from "../../src/topology/plan/plan.js";
-import { referenceStack, settingsOf } from "../../src/topology/testing/stack.js";
+import { referenceStack, settingsOf } from "../support/topology/stack.js";
 
 vi.setConfig({ testTimeout: 120_000 });
 const folder = mkdtempSync(join(tmpdir(), "consortium-notifications-test-"));

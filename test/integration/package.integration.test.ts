@@ -17,7 +17,7 @@ import { dockerSshOptions } from "../../components/server/connection.js";
 import { toolEnvironment } from "../../dev/tools/environment.js";
 import { root } from "../../src/runtime/checkout.js";
 import { actionCommand } from "../../src/state/actions.js";
-import { referenceStack } from "../../src/topology/testing/stack.js";
+import { referenceStack } from "../support/topology/stack.js";
 
 /** A project that has installed the package's tarball. */
 const project = mkdtempSync(join(tmpdir(), "consortium-package-"));

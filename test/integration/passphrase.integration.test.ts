@@ -6,9 +6,9 @@ import { join } from "node:path";
 import { specialSecretSig, specialSigKey } from "@pulumi/pulumi/runtime/rpc.js";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { toolEnvironment } from "../../dev/tools/environment.js";
-import { writeStackFile } from "../../src/cli/testing.js";
 import { checkoutPath } from "../../src/runtime/checkout.js";
-import { referenceStack } from "../../src/topology/testing/stack.js";
+import { writeStackFile } from "../support/cli/cli.js";
+import { referenceStack } from "../support/topology/stack.js";
 
 const cwd = mkdtempSync(join(tmpdir(), "passphrase-"));
 const env = {

@@ -8,14 +8,14 @@ import { planRevocation } from "../../src/cli/fabric/certs-revoke.js";
 import { listCertificates } from "../../src/cli/fabric/certs-rotate.js";
 import { withSetting } from "../../src/cli/stack-file/edit-stack-file.js";
 import type { Revocation } from "../../src/config/fabric/certificates.js";
-import { issueCrl } from "../../src/protocols/fabric/blocks/testing/signed.js";
 import { summarize } from "../../src/protocols/formats/certificate-summary.js";
-import { storedAction, storedRecord, storedStatus } from "../../src/state/testing.js";
 import { reconcileRevocations } from "../../src/topology/fabric/changes/pki/revocation.js";
 import { unrecordedRevocations } from "../../src/topology/fabric/health/drift/revocations.js";
 import { issuedIn } from "../../src/topology/fabric/state/pki.js";
-import { fabricPlanOf, referenceStack } from "../../src/topology/testing/stack.js";
+import { issueCrl } from "../support/protocols/blocks/signed.js";
+import { storedAction, storedRecord, storedStatus } from "../support/state/stored.js";
 import { testCa } from "../support/test-ca.js";
+import { fabricPlanOf, referenceStack } from "../support/topology/stack.js";
 
 const identity = "Eve@org1.example.com";
 const date = "2026-01-02T03:04:05Z";

@@ -17,7 +17,6 @@ import {
 } from "../../src/protocols/fabric/pki/certificate.js";
 import { summarize } from "../../src/protocols/formats/certificate-summary.js";
 import { emptyStatus, type Status } from "../../src/state/status.js";
-import { storedResources, storedStatus } from "../../src/state/testing.js";
 import { summaryIn } from "../../src/topology/changes/summary/text.js";
 import {
   crlRecordName,
@@ -32,6 +31,7 @@ import { appliedPlan } from "../../src/topology/plan/model/plan.js";
 import { createSoftHsm, type KeyStore, keysInState, startVault, type Vault } from "../support/signers.js";
 import { generatedNetwork } from "../support/simulated/network.js";
 import { SimulatedStack } from "../support/simulated/stack.js";
+import { storedResources, storedStatus } from "../support/state/stored.js";
 
 vi.setConfig({ testTimeout: 300_000, hookTimeout: 600_000 });
 

@@ -5,18 +5,18 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { beforeAll, expect, test, vi } from "vitest";
 import { loadPlan } from "../../src/operations/stack/stack-ref.js";
-import { bundleText } from "../../src/protocols/fabric/blocks/testing/bundles.js";
-import { organization } from "../../src/protocols/fabric/blocks/testing/network.js";
 import { sha256 } from "../../src/protocols/formats/sha256.js";
 import { checkoutPath } from "../../src/runtime/checkout.js";
 import { forgetServer, withoutReferences } from "../../src/state/edits.js";
 import { holdsSecret, nameIn, resourcesOf } from "../../src/state/resources.js";
-import { storedResources, storedStatus } from "../../src/state/testing.js";
 import { endpointChanges } from "../../src/topology/fabric/changes/history/endpoint-history.js";
 import { sharedOrdering } from "../../src/topology/fabric/changes/history/known-channels.js";
 import { hasFabric } from "../../src/topology/fabric/plan/types.js";
+import { bundleText } from "../support/protocols/blocks/bundles.js";
+import { organization } from "../support/protocols/blocks/network.js";
 import { generatedNetwork } from "../support/simulated/network.js";
 import { SimulatedStack } from "../support/simulated/stack.js";
+import { storedResources, storedStatus } from "../support/state/stored.js";
 
 vi.setConfig({ testTimeout: 300_000, hookTimeout: 300_000 });
 

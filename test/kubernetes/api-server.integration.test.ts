@@ -15,7 +15,7 @@ import { pathOf, pathOfObject } from "../../src/runtime/kubernetes/paths.js";
 import { run } from "../../src/runtime/process.js";
 import { driftedPaths } from "../../src/topology/plan/kubernetes/as-applied.js";
 import { type Manifest, objectsOf } from "../../src/topology/plan/kubernetes/objects.js";
-import { clusterPlan, images } from "../../src/topology/plan/kubernetes/testing.js";
+import { clusterPlan, images } from "../support/topology/cluster.js";
 import { startApiServer } from "./api-server.js";
 
 describe.runIf(process.env.CI || hasMicromamba())("a real API server", () => {

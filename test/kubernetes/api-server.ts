@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { ensurePrograms } from "../../dev/lab/kubernetes/programs.js";
 import { Deadline, pollUntil } from "../../src/runtime/poll.js";
 import { run, tryRun } from "../../src/runtime/process.js";
-import { freePort } from "../../src/runtime/testing/ports.js";
+import { freePort } from "../support/runtime/ports.js";
 
 /**
  * Starts a real API server with etcd on loopback, without controllers or nodes. Its directory holds `tls.crt`, `tls.key`

@@ -13,7 +13,7 @@ import { findRetainedOnServers } from "../../src/operations/servers/volumes.js";
 import * as pulumi from "../../src/operations/stack/pulumi.js";
 import { resolveStack } from "../../src/operations/stack/stack-ref.js";
 import { pendingHostKey } from "../../src/runtime/ssh/host-key.js";
-import { storedAction, storedStatus } from "../../src/state/testing.js";
+import { storedAction, storedStatus } from "../support/state/stored.js";
 import { FakeStack } from "./support/stack.js";
 import { deploy, realStatus } from "./support/status.js";
 

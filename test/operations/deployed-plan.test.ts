@@ -11,7 +11,7 @@ import { localLogin } from "../../src/runtime/ssh/local.js";
 import type { StateResource } from "../../src/state/resources.js";
 import { settingsOutput, settingsType } from "../../src/state/settings.js";
 import { comparableSettings } from "../../src/topology/changes/summary/settings.js";
-import { fabricPlanOf, type ReferenceStack, referenceStack } from "../../src/topology/testing/stack.js";
+import { fabricPlanOf, type ReferenceStack, referenceStack } from "../support/topology/stack.js";
 
 const deployed = fabricPlanOf(referenceStack(), "dev");
 

@@ -3,7 +3,6 @@ import { type AddressInfo, connect } from "node:net";
 import { createServer } from "node:tls";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { observeMembers } from "../../src/actions/gates/observe-members.js";
-import { quorum } from "../../src/actions/gates/testing.js";
 import { loadQuorumProbe } from "../../src/actions/probes.js";
 import { decideRebuild } from "../../src/operations/recovery/rebuild-decision.js";
 import type { ServiceHandle } from "../../src/runtime/runtime.js";
@@ -14,6 +13,8 @@ import { notInSync, rolloutBlockers } from "../../src/topology/health/quorum/in-
 import { mayRestart } from "../../src/topology/health/quorum/may-restart.js";
 import { mayRollOut, rolloutOrder } from "../../src/topology/health/quorum/rollout.js";
 import type { Health, MemberProbeResult } from "../../src/topology/health/quorum/rules.js";
+import { quorum } from "../support/actions/gate-quorum.js";
+import { testCa } from "../support/test-ca.js";
 import {
   brokers,
   ensemble,
@@ -22,8 +23,7 @@ import {
   quorumOf,
   running,
   sealers,
-} from "../../src/topology/health/quorum/testing.js";
-import { testCa } from "../support/test-ca.js";
+} from "../support/topology/quorums.js";
 
 const ca = await testCa();
 const expired = { expired: "2026-01-01T00:00:00.000Z" };

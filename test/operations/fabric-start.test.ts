@@ -1,12 +1,7 @@
 import { expect, test, vi } from "vitest";
-import {
-  extended,
-  newChain,
-  type Stored,
-  storedNetwork,
-} from "../../src/actions/fabric/testing/stored-network.js";
 import * as volumes from "../../src/runtime/volume.js";
-import { storedCommand } from "../../src/state/testing.js";
+import { extended, newChain, type Stored, storedNetwork } from "../support/actions/fabric/stored-network.js";
+import { storedCommand } from "../support/state/stored.js";
 import { FakeStack } from "./support/stack.js";
 import { stacks } from "./support/stacks.js";
 

@@ -8,7 +8,7 @@ import { ConnectionPool } from "../../src/runtime/connection-pool.js";
 import * as docker from "../../src/runtime/docker/runtime.js";
 import type { Connection } from "../../src/runtime/ssh/index.js";
 import { planNetwork } from "../../src/topology/plan/plan.js";
-import { settingsOf } from "../../src/topology/testing/stack.js";
+import { settingsOf } from "../support/topology/stack.js";
 import { FakeStack } from "./support/stack.js";
 import { stacks } from "./support/stacks.js";
 import { succeeded } from "./support/storage.js";

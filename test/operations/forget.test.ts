@@ -1,6 +1,6 @@
 import { expect, test, vi } from "vitest";
 import * as ssh from "../../src/runtime/ssh/index.js";
-import { storedCommand } from "../../src/state/testing.js";
+import { storedCommand } from "../support/state/stored.js";
 import { FakeStack } from "./support/stack.js";
 
 test("forget keeps the keys that another operator adds after it has read the state", async () => {

@@ -12,15 +12,10 @@ import {
 } from "../../src/protocols/fabric/blocks/index.js";
 import type { OrganizationGroup } from "../../src/protocols/fabric/blocks/partners.js";
 import { policyOf } from "../../src/protocols/fabric/blocks/policy/policies.js";
-import { type Edit, forged, groupAt } from "../../src/protocols/fabric/blocks/testing/edits.js";
-import {
-  type GroupEdit,
-  inMsp,
-  nestedPolicy,
-  setPolicy,
-} from "../../src/protocols/fabric/blocks/testing/hostile.js";
-import { origin } from "../../src/protocols/fabric/blocks/testing/network.js";
-import { signUpdate } from "../../src/protocols/fabric/blocks/testing/signed.js";
+import { type Edit, forged, groupAt } from "../support/protocols/blocks/edits.js";
+import { type GroupEdit, inMsp, nestedPolicy, setPolicy } from "../support/protocols/blocks/hostile.js";
+import { origin } from "../support/protocols/blocks/network.js";
+import { signUpdate } from "../support/protocols/blocks/signed.js";
 import { firstBlock, ordererOrg, type org1, partner } from "./support/channels.js";
 
 type Update = readonly [Edit, ...Pick<typeof org1, "admin">[]];

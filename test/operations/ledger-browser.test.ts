@@ -16,14 +16,14 @@ import {
 } from "../../src/protocols/fabric/blocks/index.js";
 import { create, encode } from "../../src/protocols/fabric/blocks/message.js";
 import { peerOrganizationPolicies, policyOf } from "../../src/protocols/fabric/blocks/policy/policies.js";
-import { type Edit, groupAt } from "../../src/protocols/fabric/blocks/testing/edits.js";
-import { inMsp, setPolicy } from "../../src/protocols/fabric/blocks/testing/hostile.js";
-import { origin } from "../../src/protocols/fabric/blocks/testing/network.js";
-import { signLocally, signUpdate } from "../../src/protocols/fabric/blocks/testing/signed.js";
 import { describeBlock } from "../../src/protocols/fabric/browser/block.js";
 import { describeChannel } from "../../src/protocols/fabric/browser/governance.js";
 import { writeDefinition } from "../../src/protocols/fabric/definition-message.js";
 import { abridged, type DescribedBlock } from "../../src/protocols/ledger.js";
+import { type Edit, groupAt } from "../support/protocols/blocks/edits.js";
+import { inMsp, setPolicy } from "../support/protocols/blocks/hostile.js";
+import { origin } from "../support/protocols/blocks/network.js";
+import { signLocally, signUpdate } from "../support/protocols/blocks/signed.js";
 import { firstBlock, org1, partner } from "./support/channels.js";
 
 const genesis = firstBlock("trade");

@@ -1,8 +1,8 @@
 import { expect, test, vi } from "vitest";
 import * as saved from "../../src/operations/backup/saved-files.js";
-import { raftChannel } from "../../src/protocols/fabric/blocks/testing/network.js";
-import { storedStatus } from "../../src/state/testing.js";
 import { deletedChannelsIn } from "../../src/topology/fabric/state/status.js";
+import { raftChannel } from "../support/protocols/blocks/network.js";
+import { storedStatus } from "../support/state/stored.js";
 import { deleteChannelExample, unjoinExample } from "./support/examples.js";
 import { FakeStack } from "./support/stack.js";
 import { stacks } from "./support/stacks.js";

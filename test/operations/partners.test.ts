@@ -13,8 +13,12 @@ import {
   signatureEnvelope,
   signaturePolicy,
 } from "../../src/protocols/fabric/blocks/policy/policies.js";
-import { asPartner, bundleText } from "../../src/protocols/fabric/blocks/testing/bundles.js";
-import { forged, groupAt } from "../../src/protocols/fabric/blocks/testing/edits.js";
+import { sha256 } from "../../src/protocols/formats/sha256.js";
+import { objectionsTo } from "../../src/topology/fabric/changes/proposal-review.js";
+import { configDrift } from "../../src/topology/fabric/health/drift/configuration.js";
+import { outdatedParts } from "../../src/topology/fabric/plan/bundle.js";
+import { asPartner, bundleText } from "../support/protocols/blocks/bundles.js";
+import { forged, groupAt } from "../support/protocols/blocks/edits.js";
 import {
   field,
   type GroupEdit,
@@ -22,12 +26,8 @@ import {
   relabelled,
   setPolicy,
   setValue,
-} from "../../src/protocols/fabric/blocks/testing/hostile.js";
-import { raftChannel } from "../../src/protocols/fabric/blocks/testing/network.js";
-import { sha256 } from "../../src/protocols/formats/sha256.js";
-import { objectionsTo } from "../../src/topology/fabric/changes/proposal-review.js";
-import { configDrift } from "../../src/topology/fabric/health/drift/configuration.js";
-import { outdatedParts } from "../../src/topology/fabric/plan/bundle.js";
+} from "../support/protocols/blocks/hostile.js";
+import { raftChannel } from "../support/protocols/blocks/network.js";
 import { administrators, certificate, firstBlock, ordererOrg, org1, partner } from "./support/channels.js";
 import { FakeStack } from "./support/stack.js";
 

@@ -20,9 +20,9 @@ import {
   withConsenterCertificate,
 } from "../../src/protocols/fabric/blocks/membership.js";
 import { policyOf } from "../../src/protocols/fabric/blocks/policy/policies.js";
-import { type Edit, editMsp, groupAt } from "../../src/protocols/fabric/blocks/testing/edits.js";
-import { field, setPolicy, setValue } from "../../src/protocols/fabric/blocks/testing/hostile.js";
-import { signUpdate } from "../../src/protocols/fabric/blocks/testing/signed.js";
+import { type Edit, editMsp, groupAt } from "../support/protocols/blocks/edits.js";
+import { field, setPolicy, setValue } from "../support/protocols/blocks/hostile.js";
+import { signUpdate } from "../support/protocols/blocks/signed.js";
 import {
   administrators,
   certificate,

@@ -1,10 +1,10 @@
 /** A restore in place finds, in its dry run, what would make its update fail after the data is deleted. */
 import { generateKeyPairSync } from "node:crypto";
 import { expect, test } from "vitest";
-import { storedAction } from "../../src/state/testing.js";
 import { fabricGenesisSettings } from "../../src/topology/fabric/changes/history/genesis-settings.js";
 import { planNetwork } from "../../src/topology/plan/plan.js";
-import { settingsOf } from "../../src/topology/testing/stack.js";
+import { storedAction } from "../support/state/stored.js";
+import { settingsOf } from "../support/topology/stack.js";
 import { FakeStack, stackWithBackup } from "./support/stack.js";
 import { stacks } from "./support/stacks.js";
 

@@ -11,7 +11,7 @@ import { watchedQuorum } from "../../src/actions/gates/member.js";
 import { asCommand } from "../../src/actions/records/audit.js";
 import { commonName } from "../../src/protocols/fabric/blocks/policy/identity.js";
 import type { ChannelOrderer } from "../../src/topology/fabric/state/specs.js";
-import { fabricPlanOf } from "../../src/topology/testing/stack.js";
+import { fabricPlanOf } from "../support/topology/stack.js";
 import {
   administrators,
   certificate,
@@ -163,7 +163,7 @@ describe("in the stack file", () => {
         await stack.expectSuccess(rotate);
         applyPhase(stack);
       }
-      const certificateFile = resolve("src/protocols/fabric/blocks/testing/certificates/Org5MSP-ca.pem");
+      const certificateFile = resolve("test/support/protocols/blocks/certificates/Org5MSP-ca.pem");
       const file = parseDocument(readFileSync(stack.file, "utf8"));
       file.setIn(
         ["config", "consortium:fabric", "organizations", "Org1", "clientCas"],

@@ -2,7 +2,7 @@
 
 import { describe, expect, test, vi } from "vitest";
 import { commandKinds } from "../../src/state/phases.js";
-import { journalWith, storedJournal } from "../../src/state/testing.js";
+import { journalWith, storedJournal } from "../support/state/stored.js";
 import { examples } from "./support/examples.js";
 import { arranged, completed, intercept, killedAfter, worldOf } from "./support/runs.js";
 import { FakeStack } from "./support/stack.js";

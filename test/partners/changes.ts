@@ -1,7 +1,6 @@
 /** Generators for the differential test. Org1 is the organisation whose group changes. */
 import { common, msp } from "@hyperledger/fabric-protos";
 import * as fc from "fast-check";
-import type { LoopbackOrderers } from "../../src/actions/fabric/testing/loopback-orderers.js";
 import {
   creatorOf,
   type SignatureTree,
@@ -13,6 +12,8 @@ import {
   signatureEnvelope,
   signaturePolicy,
 } from "../../src/protocols/fabric/blocks/policy/policies.js";
+import { decode } from "../../src/protocols/fabric/blocks/wire.js";
+import type { LoopbackOrderers } from "../support/actions/fabric/loopback-orderers.js";
 import {
   field,
   type GroupEdit,
@@ -23,8 +24,7 @@ import {
   setPolicy,
   setValue,
   unitPolicy,
-} from "../../src/protocols/fabric/blocks/testing/hostile.js";
-import { decode } from "../../src/protocols/fabric/blocks/wire.js";
+} from "../support/protocols/blocks/hostile.js";
 
 /** A generated value, with the text that a counterexample shows. */
 export interface Named<T> {

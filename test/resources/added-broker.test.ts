@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { genesisSettingsOf } from "../../src/topology/fabric/changes/history/genesis-record.js";
-import { fabricPlanOf } from "../../src/topology/testing/stack.js";
+import { fabricPlanOf } from "../support/topology/stack.js";
 import { runProgram } from "./program.js";
 import { referencedStack } from "./stack.js";
 

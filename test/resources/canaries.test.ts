@@ -6,10 +6,10 @@ import { stackSchema } from "../../src/config/schema.js";
 import * as settings from "../../src/state/settings.js";
 import { renderServices } from "../../src/topology/plan/render.js";
 import { checkStack } from "../../src/topology/rules/check.js";
-import type { ReferenceStack } from "../../src/topology/testing/stack.js";
 import { fullDriftReport } from "../canary/full-drift.js";
 import { withSecrets } from "../canary/secret-fields.js";
 import { secretGeneratedBy, secretInputs } from "../canary/secret-inputs.js";
+import type { ReferenceStack } from "../support/topology/stack.js";
 import { maskSecrets, type OldState, type Registration, runProgram } from "./program.js";
 import { referencedStack } from "./stack.js";
 

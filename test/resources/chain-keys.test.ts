@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { ChainKeys } from "../../components/fisco/chain-keys.js";
 import { emptyStatus } from "../../src/state/status.js";
-import { fourNodes, planOf, settingsOf } from "../../src/topology/fisco/testing/chain.js";
+import { fourNodes, planOf, settingsOf } from "../support/topology/fisco/chain.js";
 import { underMocks } from "./program.js";
 
 test("with `data: keep`, a chain's identities are protected, but its SDK channel keys can be regenerated", async () => {

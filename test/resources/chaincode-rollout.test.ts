@@ -1,5 +1,5 @@
 import { beforeAll, expect, test, vi } from "vitest";
-import { storedAction, storedResource, storedStatus } from "../../src/state/testing.js";
+import { storedAction, storedResource, storedStatus } from "../support/state/stored.js";
 import { type Registration, runProgram } from "./program.js";
 import { referencedStack } from "./stack.js";
 

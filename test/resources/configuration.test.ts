@@ -3,7 +3,7 @@ import { afterEach, expect, test } from "vitest";
 import { stringify } from "yaml";
 import { Consortium } from "../../components/consortium.js";
 import { checkedStack, stackFileSource } from "../../components/stack.js";
-import { projectText, writeProject } from "../../src/config/pulumi/testing.js";
+import { projectText, writeProject } from "../support/config/project.js";
 import { underMocks } from "./program.js";
 import { referencedStack } from "./stack.js";
 

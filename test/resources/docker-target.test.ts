@@ -3,7 +3,7 @@ import { beforeAll, expect, test } from "vitest";
 import { DockerTarget } from "../../components/docker/target.js";
 import { emptyStatus } from "../../src/state/status.js";
 import { plainUpdate } from "../../src/topology/changes/update-conditions.js";
-import { planWithoutFabric } from "../../src/topology/testing/bridged.js";
+import { planWithoutFabric } from "../support/topology/bridged.js";
 import { type Registration, underMocks } from "./program.js";
 
 let all: Registration[] = [];

@@ -5,14 +5,14 @@ import { createNetworks, loadTarget } from "../../components/networks.js";
 import { throwOnErrors } from "../../src/config/load.js";
 import { chainKey, keyPem } from "../../src/protocols/fisco/keys.js";
 import { sha256 } from "../../src/protocols/formats/sha256.js";
-import type { StoredResource } from "../../src/state/testing.js";
-import { storedStatus } from "../../src/state/testing.js";
 import { plainUpdate } from "../../src/topology/changes/update-conditions.js";
 import { fiscoNetworkType } from "../../src/topology/fisco/network-type.js";
 import { deployedChain } from "../../src/topology/fisco/state.js";
-import { type FiscoInput, serversOf, settingsOf } from "../../src/topology/fisco/testing/chain.js";
 import { planNetwork } from "../../src/topology/plan/plan.js";
 import { fullDriftReport } from "../canary/full-drift.js";
+import type { StoredResource } from "../support/state/stored.js";
+import { storedStatus } from "../support/state/stored.js";
+import { type FiscoInput, serversOf, settingsOf } from "../support/topology/fisco/chain.js";
 import { maskSecrets, mockOutputs, type Registration, revealed, underMocks } from "./program.js";
 import { testRsaKey } from "./rsa-key.js";
 

@@ -1,8 +1,8 @@
 import { beforeAll, expect, test, vi } from "vitest";
 import * as previousState from "../../components/previous-state.js";
-import { storedStatus } from "../../src/state/testing.js";
 import { planNetwork } from "../../src/topology/plan/plan.js";
-import { settingsOf } from "../../src/topology/testing/stack.js";
+import { storedStatus } from "../support/state/stored.js";
+import { settingsOf } from "../support/topology/stack.js";
 import { isComponent, type Registration, runProgram } from "./program.js";
 import { couchdbStack } from "./stack.js";
 

@@ -7,7 +7,7 @@ import {
   genesisSettingsOf,
 } from "../../src/topology/fabric/changes/history/genesis-record.js";
 import { fabricGenesisSettings } from "../../src/topology/fabric/changes/history/genesis-settings.js";
-import { fabricPlanOf, referenceStack } from "../../src/topology/testing/stack.js";
+import { fabricPlanOf, referenceStack } from "../support/topology/stack.js";
 import { underMocks } from "./program.js";
 import { collectRejections } from "./rejections.js";
 

@@ -1,7 +1,7 @@
 import { expect, test, vi } from "vitest";
 import * as previousState from "../../components/previous-state.js";
 import { pidScope } from "../../src/runtime/process-id.js";
-import { storedJournal, storedStatus } from "../../src/state/testing.js";
+import { storedJournal, storedStatus } from "../support/state/stored.js";
 import { runProgram } from "./program.js";
 import { referencedStack } from "./stack.js";
 

@@ -5,9 +5,9 @@ import type * as pulumi from "@pulumi/pulumi";
 import { beforeAll, expect, test, vi } from "vitest";
 import * as previousState from "../../components/previous-state.js";
 import * as steps from "../../src/actions/registry.js";
-import { storedStatus } from "../../src/state/testing.js";
-import { onServers } from "../../src/topology/fisco/rules/testing/stack.js";
+import { storedStatus } from "../support/state/stored.js";
 import { stored } from "../support/test-ca.js";
+import { onServers } from "../support/topology/fisco/stack.js";
 import { type Registration, runProgram } from "./program.js";
 import { referencedStack } from "./stack.js";
 

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, test } from "vitest";
 import type { StackInput } from "../../src/config/schema.js";
-import type { ReferenceStack } from "../../src/topology/testing/stack.js";
+import type { ReferenceStack } from "../support/topology/stack.js";
 import { isComponent, isSecret, type Registration, runProgram } from "./program.js";
 import { referencedStack } from "./stack.js";
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { genesisSettingsOf } from "../../src/topology/fabric/changes/history/genesis-record.js";
 import { kafkaToRaft } from "../../src/topology/fabric/changes/migration/transition.js";
-import { fabricPlanOf } from "../../src/topology/testing/stack.js";
+import { fabricPlanOf } from "../support/topology/stack.js";
 import { runProgram } from "./program.js";
 import { collectRejections } from "./rejections.js";
 import { referencedStack } from "./stack.js";

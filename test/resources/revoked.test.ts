@@ -1,7 +1,7 @@
 import { beforeAll, expect, test, vi } from "vitest";
-import { issueCrl } from "../../src/protocols/fabric/blocks/testing/signed.js";
 import { summarize } from "../../src/protocols/formats/certificate-summary.js";
-import { storedRecord, storedStatus } from "../../src/state/testing.js";
+import { issueCrl } from "../support/protocols/blocks/signed.js";
+import { storedRecord, storedStatus } from "../support/state/stored.js";
 import { testCa } from "../support/test-ca.js";
 import { maskSecrets, type Registration, revealed, runProgram } from "./program.js";
 import { referencedStack } from "./stack.js";

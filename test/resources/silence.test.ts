@@ -2,7 +2,7 @@ import type * as pulumi from "@pulumi/pulumi";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { runCheck } from "../../components/action.js";
 import { silenceHooks } from "../../components/service/silence.js";
-import { fabricPlanOf, referenceStack } from "../../src/topology/testing/stack.js";
+import { fabricPlanOf, referenceStack } from "../support/topology/stack.js";
 
 vi.mock("../../components/action.js", () => ({ runCheck: vi.fn(async () => {}) }));
 vi.mock("@pulumi/pulumi", () => ({

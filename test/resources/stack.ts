@@ -1,5 +1,5 @@
 import { digestOf } from "../../src/topology/plan/images/manifest.js";
-import { type ReferenceStack, referenceStack } from "../../src/topology/testing/stack.js";
+import { type ReferenceStack, referenceStack } from "../support/topology/stack.js";
 
 const digest = digestOf("an image");
 const images = ["couchdb", "fabric-kafka", "fabric-orderer", "fabric-peer", "fabric-zookeeper", "mycc"];

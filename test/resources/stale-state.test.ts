@@ -1,6 +1,6 @@
 import { beforeAll, expect, test, vi } from "vitest";
 import type { GateMember } from "../../src/actions/specs.js";
-import { storedAction, storedResource, storedStatus } from "../../src/state/testing.js";
+import { storedAction, storedResource, storedStatus } from "../support/state/stored.js";
 import { type Registration, runProgram } from "./program.js";
 import { referencedStack } from "./stack.js";
 

@@ -2,8 +2,8 @@ import { expect, test, vi } from "vitest";
 import * as previousState from "../../components/previous-state.js";
 import * as steps from "../../src/actions/registry.js";
 import { recordName } from "../../src/state/records.js";
-import { storedRecord, storedStatus } from "../../src/state/testing.js";
 import { channelRecord } from "../../src/topology/fabric/changes/history/records.js";
+import { storedRecord, storedStatus } from "../support/state/stored.js";
 import { type Registration, runProgram } from "./program.js";
 import { couchdbStack } from "./stack.js";
 

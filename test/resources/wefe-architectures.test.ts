@@ -5,10 +5,10 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { deployTar } from "../../dev/lab/wefe-package/build.js";
 import { packageTags } from "../../dev/lab/wefe-package/tags.js";
 import { readImages } from "../../src/artifacts/images/archive.js";
-import { writeManyImages } from "../../src/artifacts/images/testing/archives.js";
 import { sha256 } from "../../src/protocols/formats/sha256.js";
 import { digestOf } from "../../src/topology/plan/images/manifest.js";
-import { wefeStack } from "../../src/topology/wefe/testing/stack.js";
+import { writeManyImages } from "../support/artifacts/archives.js";
+import { wefeStack } from "../support/topology/wefe/stack.js";
 import { type Registration, runProgram } from "./program.js";
 
 /* A federation with its union on x86_64 and its member on ARM. Both run the package's nginx. */

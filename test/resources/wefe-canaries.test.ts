@@ -6,8 +6,8 @@ import { plainUpdate } from "../../src/topology/changes/update-conditions.js";
 import type { Plan } from "../../src/topology/plan/model/plan.js";
 import { renderServices } from "../../src/topology/plan/render.js";
 import type { VendorPackage } from "../../src/topology/wefe/plan/types.js";
-import { planOf, settingsOf, wefeStack } from "../../src/topology/wefe/testing/stack.js";
 import { fullDriftReport } from "../canary/full-drift.js";
+import { planOf, settingsOf, wefeStack } from "../support/topology/wefe/stack.js";
 import { maskSecrets, type Registration, underMocks } from "./program.js";
 
 /*

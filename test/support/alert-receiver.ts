@@ -3,8 +3,8 @@ import { createServer } from "node:http";
 import { createServer as createTlsServer } from "node:https";
 import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
-import type { ServerIdentity } from "../../src/actions/images/testing/certificates.js";
 import { poll } from "../../src/runtime/poll.js";
+import type { ServerIdentity } from "./actions/images/certificates.js";
 
 /** An alert as the webhook received it. */
 export interface Notification {

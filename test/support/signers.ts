@@ -11,10 +11,10 @@ import { ensureCondaPackages } from "../../dev/tools/conda.js";
 import { fingerprintOf, summarize } from "../../src/protocols/formats/certificate-summary.js";
 import { checkoutPath } from "../../src/runtime/checkout.js";
 import { run } from "../../src/runtime/process.js";
-import { freePort } from "../../src/runtime/testing/ports.js";
 import { statusIn } from "../../src/state/status.js";
 import { domainOf } from "../../src/topology/fabric/changes/pki/issued.js";
 import { issuedIn } from "../../src/topology/fabric/state/pki.js";
+import { freePort } from "./runtime/ports.js";
 
 export interface KeyStore {
   /** The variables that the signer needs. */

@@ -1,4 +1,4 @@
-import type { StoredResource } from "../../src/state/testing.js";
+import type { StoredResource } from "./state/stored.js";
 import "reflect-metadata";
 import { createPublicKey, generateKeyPairSync, type KeyObject } from "node:crypto";
 import { Name } from "@peculiar/x509";

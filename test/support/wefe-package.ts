@@ -2,8 +2,8 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { deployTar } from "../../dev/lab/wefe-package/build.js";
 import { packageTags } from "../../dev/lab/wefe-package/tags.js";
-import { writeManyImages } from "../../src/artifacts/images/testing/archives.js";
 import { sha256 } from "../../src/protocols/formats/sha256.js";
+import { writeManyImages } from "./artifacts/archives.js";
 
 /** Writes the WeFe package fixture with tiny images. Returns its stack file entry. */
 export async function writeWefeFixture(folder: string, project: string) {

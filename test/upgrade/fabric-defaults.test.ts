@@ -12,7 +12,6 @@ import { withJournal } from "../../src/state/journal.js";
 import { resourcesOf } from "../../src/state/resources.js";
 import { settingsOutput, settingsType } from "../../src/state/settings.js";
 import { statusIn } from "../../src/state/status.js";
-import { journalWith } from "../../src/state/testing.js";
 import { genesisRefusals, networkHistory } from "../../src/topology/changes/deployed.js";
 import { fingerprintsOf } from "../../src/topology/changes/summary/compare.js";
 import { plainUpdate } from "../../src/topology/changes/update-conditions.js";
@@ -21,6 +20,7 @@ import { containerSpecV1 } from "../../src/topology/plan/container-spec.js";
 import { appliedPlan, type Plan } from "../../src/topology/plan/model/plan.js";
 import { checkStack } from "../../src/topology/rules/check.js";
 import { updateRefusals } from "../../src/topology/rules/updates.js";
+import { journalWith } from "../support/state/stored.js";
 import { fixtures } from "./stack.js";
 
 const stateOf = (name: string): StateExport =>

@@ -15,7 +15,6 @@ import { forgottenType } from "../../src/state/forgotten.js";
 import type { State } from "../../src/state/resources.js";
 import { resourcesOf } from "../../src/state/resources.js";
 import { type Status, statusIn } from "../../src/state/status.js";
-import { storedRecord, storedResource } from "../../src/state/testing.js";
 import { deployedIdentities, servingBuilds, unreplicatedOn } from "../../src/topology/changes/deployed.js";
 import { ledgerMoves } from "../../src/topology/changes/ledger-moves.js";
 import { channelsWithoutUpdate, desiredChannels } from "../../src/topology/fabric/health/drift/desired.js";
@@ -27,6 +26,7 @@ import { channelsOf } from "../../src/topology/health/availability/channels.js";
 import { inDirectory } from "../../src/topology/plan/context.js";
 import type { Plan } from "../../src/topology/plan/model/plan.js";
 import { appliedPlan } from "../../src/topology/plan/model/plan.js";
+import { storedRecord, storedResource } from "../support/state/stored.js";
 import { fixtures } from "./stack.js";
 
 const stateOf = (name: string): StateExport =>

@@ -7,7 +7,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { sha256 } from "../../../src/protocols/formats/sha256.js";
 import { cachePath } from "../../../src/runtime/checkout.js";
 import { lastLines, run, tryRun } from "../../../src/runtime/process.js";
-import { freePort } from "../../../src/runtime/testing/ports.js";
+import { freePort } from "../../../test/support/runtime/ports.js";
 import { machineMirror } from "../debian-base.js";
 import { ensureIdentity } from "../identity.js";
 import { type InventoryServer, withoutComment } from "../inventory.js";

@@ -9,7 +9,7 @@ import {
   startServer,
   type TestAgent,
   type TestServer,
-} from "../../../src/runtime/ssh/test-server.js";
+} from "../../../test/support/runtime/ssh-server.js";
 import { type EngineClient, serveAndConnect } from "../rpc/harness.js";
 import {
   archiveSignature,

@@ -4,13 +4,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
 import { SshPool } from "../../../src/runtime/ssh/pool.js";
+import { useLimits } from "../../../test/support/runtime/limits.js";
 import {
   startAgent,
   startServer,
   type TestAgent,
   type TestServerOptions,
-} from "../../../src/runtime/ssh/test-server.js";
-import { useLimits } from "../../../src/runtime/testing.js";
+} from "../../../test/support/runtime/ssh-server.js";
 import { Engine } from "./engine.js";
 import { daemonAddress, Transport } from "./transport.js";
 

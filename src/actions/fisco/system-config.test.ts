@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from "vitest";
+import { observedChain } from "../../../test/support/topology/fisco/health.js";
 import * as runtime from "../../runtime/create-runtime.js";
-import { observedChain } from "../../topology/fisco/testing/health.js";
 import * as membership from "./membership.js";
 import * as sealer from "./sealer.js";
 import { fiscoSystemPreview } from "./system-config.js";

@@ -1,8 +1,8 @@
 import { generateKeyPairSync, X509Certificate } from "node:crypto";
 import { expect, test } from "vitest";
 import { issue } from "../../../dev/lab/stubs/testing/certificates.js";
+import { running } from "../../../test/support/topology/quorums.js";
 import type { ServiceHandle } from "../../runtime/runtime.js";
-import { running } from "../../topology/health/quorum/testing.js";
 import type { GateMember } from "../specs.js";
 import { certificateFaults } from "./certificate-faults.js";
 

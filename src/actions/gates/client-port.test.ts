@@ -10,13 +10,13 @@ import {
   distinguishedName,
 } from "../../../dev/providers/tls/certificate.js";
 import { keyTexts, newPrivateKey } from "../../../dev/providers/tls/keys.js";
+import { quorum } from "../../../test/support/actions/gate-quorum.js";
 import { exchange, shortReason } from "../../runtime/exchange.js";
 import type { ServiceHandle } from "../../runtime/runtime.js";
 import { queryZooKeeper } from "../fabric/probes/zookeeper.js";
 import type { GateMember } from "../specs.js";
 import type { TlsClient } from "../tls-over.js";
 import { openClientPort, withClient } from "./client-port.js";
-import { quorum } from "./testing.js";
 
 /** Key usages, as in the stack's certificate profiles. */
 const member = ["digital_signature", "key_encipherment", "server_auth", "client_auth"];

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import { quorum } from "../../../test/support/actions/gate-quorum.js";
 import { platformOf } from "../../runtime/create-runtime.js";
 import type { Runtime, ServiceHandle } from "../../runtime/runtime.js";
-import { quorum } from "./testing.js";
 import { failureText, type Watched } from "./wait-or-explain.js";
 
 const logCommand = ({ server, container }: Watched) => platformOf(server).logCommand(container);

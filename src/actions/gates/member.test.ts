@@ -1,7 +1,11 @@
 import { expect, test } from "vitest";
-import { settingsOf as fiscoSettingsOf, fourNodes, planOf } from "../../topology/fisco/testing/chain.js";
+import {
+  settingsOf as fiscoSettingsOf,
+  fourNodes,
+  planOf,
+} from "../../../test/support/topology/fisco/chain.js";
+import { referenceStack, settingsOf } from "../../../test/support/topology/stack.js";
 import { planNetwork } from "../../topology/plan/plan.js";
-import { referenceStack, settingsOf } from "../../topology/testing/stack.js";
 import { gateMember, watchedQuorum } from "./member.js";
 
 const plan = planNetwork(settingsOf(referenceStack()), { stack: "dev" });

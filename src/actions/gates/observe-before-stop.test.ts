@@ -1,8 +1,8 @@
 import { afterEach, expect, test, vi } from "vitest";
+import { quorum } from "../../../test/support/actions/gate-quorum.js";
+import { ensemble, quorumOf } from "../../../test/support/topology/quorums.js";
 import { obstaclesToStopping } from "../../topology/health/quorum/may-restart.js";
-import { ensemble, quorumOf } from "../../topology/health/quorum/testing.js";
 import { observeBeforeStop, observeProgress } from "./observe.js";
-import { quorum } from "./testing.js";
 import { waitForHealth } from "./wait-for-health.js";
 
 afterEach(() => {

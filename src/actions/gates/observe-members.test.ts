@@ -1,14 +1,14 @@
 import { PassThrough } from "node:stream";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { quorum } from "../../../test/support/actions/gate-quorum.js";
+import { running } from "../../../test/support/topology/quorums.js";
 import { exchange } from "../../runtime/exchange.js";
 import { ClusterError } from "../../runtime/kubernetes/errors.js";
 import type { Runtime, ServiceHandle } from "../../runtime/runtime.js";
 import { SshError } from "../../runtime/ssh/errors.js";
 import { isUnconfirmed } from "../../topology/health/quorum/health.js";
-import { running } from "../../topology/health/quorum/testing.js";
 import { observe, observeWithDisks } from "./observe.js";
 import { observeMembers, type QuorumProbe } from "./observe-members.js";
-import { quorum } from "./testing.js";
 
 const refused = new SshError("channel", "connection refused");
 

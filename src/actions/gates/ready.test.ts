@@ -1,4 +1,5 @@
 import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { quorum } from "../../../test/support/actions/gate-quorum.js";
 import { brokerRules } from "../../topology/fabric/health/quorums/brokers.js";
 import { raftRules } from "../../topology/fabric/health/quorums/raft.js";
 import { zookeeperRules } from "../../topology/fabric/health/quorums/zookeeper.js";
@@ -7,7 +8,6 @@ import type { Health } from "../../topology/health/quorum/rules.js";
 import type { BootstrapMarker, StoredQuorumState } from "../records/bootstrap-marker.js";
 import * as storedState from "../records/stored-state.js";
 import { ready, refuseConcurrentChanges, refuseDataLoss, requireAppendOnlyMembers } from "./ready.js";
-import { quorum } from "./testing.js";
 
 const markerFor = (...names: string[]): BootstrapMarker => ({
   network: "3f9a",

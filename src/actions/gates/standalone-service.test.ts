@@ -1,9 +1,9 @@
 import { Duplex } from "node:stream";
 import { expect, test } from "vitest";
+import { bridgedService, plainService } from "../../../test/support/topology/bridged.js";
 import { dockerRuntime } from "../../runtime/docker/runtime.js";
 import type { Connection } from "../../runtime/ssh/index.js";
 import type { PlannedService, ReadyCheck } from "../../topology/plan/model/service.js";
-import { bridgedService, plainService } from "../../topology/testing/bridged.js";
 import { probeService } from "./probe-service.js";
 import { checksOf, describeReadiness } from "./standalone-service.js";
 

@@ -1,8 +1,8 @@
 import { Duplex } from "node:stream";
 import { expect, test } from "vitest";
+import { quorum } from "../../../test/support/actions/gate-quorum.js";
 import type { Connection } from "../../runtime/ssh/index.js";
 import { stopIfPresent } from "./stop-member.js";
-import { quorum } from "./testing.js";
 
 const running = JSON.stringify({
   State: { Status: "running", Running: true, ExitCode: 0 },

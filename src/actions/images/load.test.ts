@@ -4,14 +4,14 @@ import { join } from "node:path";
 import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
-import { readArchive } from "../../artifacts/images/archive.js";
 import {
   sampleConfig,
   sha256,
   writeLegacyArchive,
   writeManyImages,
   writeOciArchive,
-} from "../../artifacts/images/testing/archives.js";
+} from "../../../test/support/artifacts/archives.js";
+import { readArchive } from "../../artifacts/images/archive.js";
 import type { Connection, ExecOptions, ExecResult } from "../../runtime/ssh/index.js";
 import { loadImages } from "./load.js";
 

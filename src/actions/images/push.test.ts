@@ -2,7 +2,8 @@ import { mkdtemp, open, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
-import { readArchive, readImages } from "../../artifacts/images/archive.js";
+import { clientOf } from "../../../test/support/actions/images/client.js";
+import { type RegistryDouble, registryDouble } from "../../../test/support/actions/images/registry-double.js";
 import {
   type SampleImage,
   sampleConfig,
@@ -10,10 +11,9 @@ import {
   writeLegacyArchive,
   writeManyImages,
   writeOciArchive,
-} from "../../artifacts/images/testing/archives.js";
+} from "../../../test/support/artifacts/archives.js";
+import { readArchive, readImages } from "../../artifacts/images/archive.js";
 import { push } from "./push.js";
-import { clientOf } from "./testing/client.js";
-import { type RegistryDouble, registryDouble } from "./testing/registry-double.js";
 
 const shared = Buffer.alloc(300_000, "shared");
 const kafkaTop = Buffer.alloc(5000, "kafka");

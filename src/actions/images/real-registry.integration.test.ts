@@ -2,15 +2,15 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
+import { clientOf } from "../../../test/support/actions/images/client.js";
+import { realRegistry } from "../../../test/support/actions/images/real-registry.js";
+import { sampleConfig, writeLegacyArchive } from "../../../test/support/artifacts/archives.js";
+import { referenceStack } from "../../../test/support/topology/stack.js";
 import { readArchive } from "../../artifacts/images/archive.js";
-import { sampleConfig, writeLegacyArchive } from "../../artifacts/images/testing/archives.js";
 import { stackSchema } from "../../config/schema.js";
 import { planNetwork } from "../../topology/plan/plan.js";
-import { referenceStack } from "../../topology/testing/stack.js";
 import { push } from "./push.js";
 import { awaitRegistry } from "./registry-ready.js";
-import { clientOf } from "./testing/client.js";
-import { realRegistry } from "./testing/real-registry.js";
 
 describe("the CNCF registry with the planned configuration", () => {
   let directory: string;

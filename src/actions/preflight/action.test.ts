@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
+import { referenceStack, settingsOf } from "../../../test/support/topology/stack.js";
 import { planNetwork } from "../../topology/plan/plan.js";
-import { referenceStack, settingsOf } from "../../topology/testing/stack.js";
 import { digestOf, dueServers } from "./action.js";
 import { preflightSpec } from "./specs.js";
 

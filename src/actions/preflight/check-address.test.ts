@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { facts, spec } from "../../../test/support/actions/preflight.js";
 import { checkAddress } from "./check-address.js";
-import { facts, spec } from "./testing.js";
 
 const check = (server: object, own?: string) =>
   checkAddress(

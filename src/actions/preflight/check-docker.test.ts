@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import { facts, link, spec } from "../../../test/support/actions/preflight.js";
 import { checkDocker } from "./check-docker.js";
 import type { Facts } from "./facts.js";
-import { facts, link, spec } from "./testing.js";
 
 const rowOf = (name: string, ...args: Parameters<typeof checkDocker>) =>
   checkDocker(...args).find(({ check }) => check === name);

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
+import { facts, link, spec } from "../../../test/support/actions/preflight.js";
 import { checkClaims } from "./check-claims.js";
 import { checkEngineSettings } from "./check-engine-settings.js";
 import { uncheckedRows } from "./run.js";
-import { facts, link, spec } from "./testing.js";
 
 const own = { id: "c1", name: "prod-kafka1", state: "running", stack: "prod", network: "3f9a" };
 

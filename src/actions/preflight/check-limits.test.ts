@@ -1,8 +1,8 @@
 import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
+import { facts, spec } from "../../../test/support/actions/preflight.js";
 import { checkLimits, limitFacts } from "./check-limits.js";
 import { parseFacts } from "./facts.js";
-import { facts, spec } from "./testing.js";
 
 const rowFor = (name: string, value: number, highestLimits: Record<string, string>) =>
   checkLimits(

@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest";
+import { facts, link, spec } from "../../../test/support/actions/preflight.js";
 import { parseNetwork } from "../../protocols/formats/ipv4.js";
 import type { PreflightSpec } from "../specs.js";
 import { checkClaims } from "./check-claims.js";
 import { checkDocker } from "./check-docker.js";
 import { checkMachine } from "./check-machine.js";
 import type { ConnectionFacts, Facts } from "./facts.js";
-import { facts, link, spec } from "./testing.js";
 
 interface Case {
   readonly title: string;

@@ -1,8 +1,8 @@
 import { spawnSync } from "node:child_process";
 import { describe, expect, test } from "vitest";
+import { spec } from "../../../test/support/actions/preflight.js";
 import { parseFacts } from "./facts.js";
 import { factsScript } from "./facts-script.js";
-import { spec } from "./testing.js";
 
 const printed = `user deploy
 root yes

@@ -1,10 +1,15 @@
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
-import { startAgent, startServer, type TestAgent, type TestServer } from "../../runtime/ssh/test-server.js";
-import { haveSshd, startSshd } from "../../runtime/ssh/test-sshd.js";
-import { useLimits } from "../../runtime/testing.js";
+import { spec } from "../../../test/support/actions/preflight.js";
+import { useLimits } from "../../../test/support/runtime/limits.js";
+import {
+  startAgent,
+  startServer,
+  type TestAgent,
+  type TestServer,
+} from "../../../test/support/runtime/ssh-server.js";
+import { haveSshd, startSshd } from "../../../test/support/runtime/sshd.js";
 import { checks } from "./catalogue.js";
 import { runPreflights } from "./run.js";
-import { spec } from "./testing.js";
 
 let agent: TestAgent;
 let server: TestServer;

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
+import { facts, link } from "../../../test/support/actions/preflight.js";
+import { settingsWith } from "../../../test/support/topology/rules/stack.js";
+import { referenceStack, settingsOf } from "../../../test/support/topology/stack.js";
+import { planOf, wefeStack } from "../../../test/support/topology/wefe/stack.js";
 import type { Plan } from "../../topology/plan/model/plan.js";
 import { planNetwork } from "../../topology/plan/plan.js";
-import { settingsWith } from "../../topology/rules/testing/stack.js";
-import { referenceStack, settingsOf } from "../../topology/testing/stack.js";
-import { planOf, wefeStack } from "../../topology/wefe/testing/stack.js";
 import { checkMachine } from "./check-machine.js";
 import { preflightSpec } from "./specs.js";
-import { facts, link } from "./testing.js";
 
 test("a server's spec lists only its own services and the servers that they connect to", () => {
   const plan = planNetwork(settingsOf(referenceStack()), { stack: "prod" });

@@ -12,7 +12,7 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { quorum } from "../gates/testing.js";
+import { quorum } from "../../../test/support/actions/gate-quorum.js";
 import {
   type BootstrapMarker,
   buildBootstrapMarker,

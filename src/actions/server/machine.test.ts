@@ -1,10 +1,15 @@
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
+import {
+  startAgent,
+  startServer,
+  type TestAgent,
+  type TestServer,
+} from "../../../test/support/runtime/ssh-server.js";
 import * as poll from "../../runtime/poll.js";
 import * as scope from "../../runtime/scope.js";
 import { pendingHostKey } from "../../runtime/ssh/host-key.js";
 import { dial } from "../../runtime/ssh/index.js";
 import { resolveSshPathsFrom } from "../../runtime/ssh/local.js";
-import { startAgent, startServer, type TestAgent, type TestServer } from "../../runtime/ssh/test-server.js";
 import { firstBoot } from "./machine.js";
 
 let agent: TestAgent;

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
-import { startAgent, startServer } from "../../runtime/ssh/test-server.js";
+import { startAgent, startServer } from "../../../test/support/runtime/ssh-server.js";
 import type { TeardownSpec } from "../../state/deployment.js";
 import { removeObjectsScript, teardown } from "./teardown.js";
 

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
-import { settingsOutput, settingsType } from "../../state/settings.js";
 import {
   storedAction,
   storedCommand,
   storedJournal,
   storedResource,
   storedStatus,
-} from "../../state/testing.js";
+} from "../../../test/support/state/stored.js";
+import { settingsOutput, settingsType } from "../../state/settings.js";
 import { refuseUnfinishedDestroy } from "./unfinished.js";
 
 const settings = storedResource(settingsType, "settings", {

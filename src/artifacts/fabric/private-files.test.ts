@@ -2,11 +2,11 @@ import { generateKeyPairSync } from "node:crypto";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { parse, stringify } from "yaml";
+import { type Files, minimal, sourceProject } from "../../../test/support/artifacts/chaincode-project.js";
+import { referenceStack } from "../../../test/support/topology/stack.js";
 import { validateFile } from "../../cli/commands/validate.js";
 import { emptyStatus } from "../../state/status.js";
 import { updateRefusals } from "../../topology/rules/updates.js";
-import { referenceStack } from "../../topology/testing/stack.js";
-import { type Files, minimal, sourceProject } from "./testing/project.js";
 
 const { go, node, maven, gradle } = minimal;
 const { privateKey, publicKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });

@@ -2,13 +2,17 @@ import { chmodSync, symlinkSync, utimesSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
+import {
+  type Files,
+  minimal,
+  sourceProject as project,
+} from "../../../test/support/artifacts/chaincode-project.js";
 import { secretPlaceholder } from "../../config/errors/redact.js";
 import { withDeployedFiles } from "../../config/load.js";
 import { comparableSettings } from "../../topology/changes/summary/settings.js";
 import { chaincodePackage } from "../../topology/fabric/plan/chaincode/package.js";
 import { checkWithPackages } from "../check.js";
 import { dockerfileName, readBuildContext } from "../images/build-context.js";
-import { type Files, minimal, sourceProject as project } from "./testing/project.js";
 
 const source = minimal.node;
 const index = '{"index": {"fields": [{"size": "desc"}], "partial_filter_selector": {"open": true}}}';

@@ -1,9 +1,14 @@
 import { symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
+import {
+  contract,
+  type Files,
+  minimal,
+  sourceProject,
+} from "../../../test/support/artifacts/chaincode-project.js";
 import { comparableSettings } from "../../topology/changes/summary/settings.js";
 import { readBuildContext } from "../images/build-context.js";
-import { contract, type Files, minimal, sourceProject } from "./testing/project.js";
 
 const { go, node, maven, gradle } = minimal;
 const empty = (names: string): Files => Object.fromEntries(names.split(" ").map((name) => [name, ""]));

@@ -3,7 +3,6 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { readArchive, readImageById, readImages } from "./archive.js";
 import {
   sampleConfig,
   sha256,
@@ -11,7 +10,8 @@ import {
   writeManyImages,
   writeOciArchive,
   writeTar,
-} from "./testing/archives.js";
+} from "../../../test/support/artifacts/archives.js";
+import { readArchive, readImageById, readImages } from "./archive.js";
 
 const base = Buffer.alloc(3000, "base");
 const top = Buffer.alloc(1024, "top");

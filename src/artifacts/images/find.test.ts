@@ -2,8 +2,8 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { sampleConfig, sha256, writeLegacyArchive } from "../../../test/support/artifacts/archives.js";
 import { findArchives } from "./find.js";
-import { sampleConfig, sha256, writeLegacyArchive } from "./testing/archives.js";
 
 test("each name resolves to an image, an unusable file, a compressed file or a missing file", async () => {
   const directory = await mkdtemp(join(tmpdir(), "find-"));

@@ -3,8 +3,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { beforeAll, expect, test } from "vitest";
 import { deployTar } from "../../../dev/lab/wefe-package/build.js";
+import { settingsOf, type WefeInput, wefeStack } from "../../../test/support/topology/wefe/stack.js";
 import { sha256 } from "../../protocols/formats/sha256.js";
-import { settingsOf, type WefeInput, wefeStack } from "../../topology/wefe/testing/stack.js";
 import { loadVendorPackage } from "./load-package.js";
 
 const directory = mkdtempSync(join(tmpdir(), "load-package-"));

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
+import { referenceStack, settingsOf } from "../../../test/support/topology/stack.js";
 import { imagesScript, parseImages } from "../../operations/inspect/images-read.js";
 import { selectServices } from "../../operations/selection.js";
 import { planNetwork } from "../../topology/plan/plan.js";
-import { referenceStack, settingsOf } from "../../topology/testing/stack.js";
 import { imageRows, imagesText } from "./images.js";
 
 const plan = planNetwork(settingsOf(referenceStack()), { stack: "dev" });

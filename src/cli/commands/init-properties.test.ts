@@ -4,10 +4,10 @@ import { join } from "node:path";
 import * as fc from "fast-check";
 import { afterAll, expect, test } from "vitest";
 import { stringify } from "yaml";
+import { fixturePackage } from "../../../test/support/topology/wefe/stack.js";
 import { loadStack, readStackFile } from "../../config/load.js";
 import { UsageError } from "../../operations/errors.js";
 import { checkStack } from "../../topology/rules/check.js";
-import { fixturePackage } from "../../topology/wefe/testing/stack.js";
 import { collectAnswers } from "../stack-file/init-answers.js";
 import { writeStarter } from "./init.js";
 

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
+import { referenceStack, settingsOf } from "../../../test/support/topology/stack.js";
 import { selectServices } from "../../operations/selection.js";
 import type { ObservedContainer } from "../../runtime/docker/container-state.js";
 import { planNetwork } from "../../topology/plan/plan.js";
-import { referenceStack, settingsOf } from "../../topology/testing/stack.js";
 import { serviceListText, serviceRows } from "./list.js";
 
 const plan = planNetwork(settingsOf(referenceStack()), { stack: "dev" });

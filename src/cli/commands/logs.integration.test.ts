@@ -3,9 +3,9 @@ import { createServer as createHttpServer, type ServerResponse } from "node:http
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from "vitest";
-import type { TestAgent, TestServer } from "../../runtime/ssh/test-server.js";
-import { startAgent, startServer } from "../../runtime/ssh/test-server.js";
-import { selecting, spawnCli, writeStackFile } from "../testing.js";
+import { selecting, spawnCli, writeStackFile } from "../../../test/support/cli/cli.js";
+import type { TestAgent, TestServer } from "../../../test/support/runtime/ssh-server.js";
+import { startAgent, startServer } from "../../../test/support/runtime/ssh-server.js";
 import { rangeOf } from "./logs.js";
 
 /* Runs the CLI against an SSH server and a fake Docker daemon. */

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { testCa } from "../../../test/support/test-ca.js";
-import { fabricPlanOf, referenceStack } from "../../topology/testing/stack.js";
+import { fabricPlanOf, referenceStack } from "../../../test/support/topology/stack.js";
 import type { CliCommand } from "../command.js";
 import { monitoring } from "./monitoring.js";
 

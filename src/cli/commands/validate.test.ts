@@ -3,12 +3,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { stringify } from "yaml";
+import { storedStatus } from "../../../test/support/state/stored.js";
+import { stackWith } from "../../../test/support/topology/rules/stack.js";
+import { referenceStack } from "../../../test/support/topology/stack.js";
 import type { Finding } from "../../config/findings.js";
 import { emptyStatus } from "../../state/status.js";
-import { storedStatus } from "../../state/testing.js";
 import { ruleGroups } from "../../topology/rules/index.js";
-import { stackWith } from "../../topology/rules/testing/stack.js";
-import { referenceStack } from "../../topology/testing/stack.js";
 import { validateFile } from "./validate.js";
 
 const project = join(import.meta.dirname, "../../..");

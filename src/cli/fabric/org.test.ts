@@ -3,14 +3,15 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { stringify } from "yaml";
+import { bundleText, invitationText } from "../../../test/support/protocols/blocks/bundles.js";
+import { organization, raftChannel } from "../../../test/support/protocols/blocks/network.js";
+import { storedAction, storedRecord, storedStatus } from "../../../test/support/state/stored.js";
+import { bigServer } from "../../../test/support/topology/rules/stack.js";
 import { checkWithPackages } from "../../artifacts/check.js";
 import { loadStack } from "../../config/load.js";
 import { partnerHeightRefusals } from "../../operations/partner-heights.js";
 import { resolveStack } from "../../operations/stack/stack-ref.js";
-import { bundleText, invitationText } from "../../protocols/fabric/blocks/testing/bundles.js";
-import { organization, raftChannel } from "../../protocols/fabric/blocks/testing/network.js";
 import { emptyStatus } from "../../state/status.js";
-import { storedAction, storedRecord, storedStatus } from "../../state/testing.js";
 import {
   droppedPartners,
   participantsIn,
@@ -24,7 +25,6 @@ import { firewallsOf } from "../../topology/plan/firewall/openings.js";
 import { podsOf } from "../../topology/plan/kubernetes/pods.js";
 import { policySpec } from "../../topology/plan/kubernetes/traffic.js";
 import { hasCluster } from "../../topology/plan/model/plan.js";
-import { bigServer } from "../../topology/rules/testing/stack.js";
 import { fabricPartners } from "./org.js";
 
 const folder = mkdtempSync(join(tmpdir(), "org-"));

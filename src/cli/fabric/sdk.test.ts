@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
+import { clusterPlan } from "../../../test/support/topology/cluster.js";
 import type { OperatedOrganization } from "../../actions/fabric/specs.js";
 import { connectionProfile, withExternalEndpoints } from "../../topology/fabric/plan/profile.js";
 import { sdkBundle } from "../../topology/fabric/plan/sdk-bundle.js";
 import { hasFabric } from "../../topology/fabric/plan/types.js";
-import { clusterPlan } from "../../topology/plan/kubernetes/testing.js";
 import { applicationOf } from "./sdk.js";
 
 const plan = clusterPlan();

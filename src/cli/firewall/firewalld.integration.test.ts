@@ -3,7 +3,7 @@ import { cpSync, existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { mixedServer } from "../../topology/plan/firewall/testing.js";
+import { mixedServer } from "../../../test/support/topology/firewall.js";
 import { firewalldOf } from "./firewalld.js";
 
 const offline = "/usr/bin/firewall-offline-cmd";

@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { expect, test } from "vitest";
-import { mixedServer } from "../../topology/plan/firewall/testing.js";
+import { mixedServer } from "../../../test/support/topology/firewall.js";
 import { nftablesOf } from "./nftables.js";
 
 /** Loads the rules twice in a network namespace, and connects from another. A closed port that is allowed refuses. */

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { mixedServer } from "../../topology/plan/firewall/testing.js";
+import { mixedServer } from "../../../test/support/topology/firewall.js";
 import { nftablesOf, nftablesUnitOf } from "./nftables.js";
 
 test("policy accept allows only the listed sources and leaves other ports unchanged", () => {

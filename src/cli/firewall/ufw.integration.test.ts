@@ -3,7 +3,7 @@ import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { mixedServer } from "../../topology/plan/firewall/testing.js";
+import { mixedServer } from "../../../test/support/topology/firewall.js";
 import { policies } from "./policy.js";
 import { ufwOf } from "./ufw.js";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { mixedServer } from "../../topology/plan/firewall/testing.js";
+import { mixedServer } from "../../../test/support/topology/firewall.js";
 import { ufwOf } from "./ufw.js";
 
 const commandsOf = (text: string) => text.split("\n").filter((line) => line.startsWith("ufw "));

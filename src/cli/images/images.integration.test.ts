@@ -16,13 +16,13 @@ import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { parse, stringify } from "yaml";
-import { serverIdentity } from "../../actions/images/testing/certificates.js";
-import { type Mirror, startMirror } from "../../actions/images/testing/mirror.js";
+import { serverIdentity } from "../../../test/support/actions/images/certificates.js";
+import { type Mirror, startMirror } from "../../../test/support/actions/images/mirror.js";
+import { writeLegacyArchive } from "../../../test/support/artifacts/archives.js";
+import { selecting } from "../../../test/support/cli/cli.js";
 import { readArchive } from "../../artifacts/images/archive.js";
-import { writeLegacyArchive } from "../../artifacts/images/testing/archives.js";
 import { sha256 } from "../../protocols/formats/sha256.js";
 import { createProgram } from "../program.js";
-import { selecting } from "../testing.js";
 
 const release = "fisco-bcos-air-3.16.4-amd64.tar.gz";
 const login = { username: "reader", password: "canary-password" };

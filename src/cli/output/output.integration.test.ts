@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { selecting, writeInvalidStackFile } from "../../../test/support/cli/cli.js";
 import { tryRun } from "../../runtime/process.js";
-import { selecting, writeInvalidStackFile } from "../testing.js";
 import { exitAfterWriteError } from "./output.js";
 
 const project = join(import.meta.dirname, "../../..");

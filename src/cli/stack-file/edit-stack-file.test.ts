@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { projectText, writeProject } from "../../config/pulumi/testing.js";
+import { projectText, writeProject } from "../../../test/support/config/project.js";
 import { readStackFile } from "../../config/stack-file.js";
 import { writeSetting } from "./edit-stack-file.js";
 

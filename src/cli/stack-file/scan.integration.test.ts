@@ -1,6 +1,11 @@
 import { totalmem } from "node:os";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
-import { startAgent, startServer, type TestAgent, type TestServer } from "../../runtime/ssh/test-server.js";
+import {
+  startAgent,
+  startServer,
+  type TestAgent,
+  type TestServer,
+} from "../../../test/support/runtime/ssh-server.js";
 import { collectAnswers } from "./init-answers.js";
 import { hardwareIn, scanServers } from "./scan.js";
 

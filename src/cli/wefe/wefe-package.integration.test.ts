@@ -5,9 +5,9 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { deployTar } from "../../../dev/lab/wefe-package/build.js";
-import { writeManyImages } from "../../artifacts/images/testing/archives.js";
+import { writeManyImages } from "../../../test/support/artifacts/archives.js";
+import { spawnCli } from "../../../test/support/cli/cli.js";
 import { sha256 } from "../../protocols/formats/sha256.js";
-import { spawnCli } from "../testing.js";
 import { packageText } from "./wefe-package.js";
 import { readWefePackage } from "./wefe-package-read.js";
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import { settingsWith } from "../../../test/support/topology/rules/stack.js";
 import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { planNetwork } from "../../topology/plan/plan.js";
-import { settingsWith } from "../../topology/rules/testing/stack.js";
 import { backupFindings, evaluateAge } from "./backup-records.js";
 
 const hour = 3_600_000;

@@ -2,8 +2,8 @@ import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promis
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
+import { referenceStack, settingsOf } from "../../../test/support/topology/stack.js";
 import { run } from "../../runtime/process.js";
-import { referenceStack, settingsOf } from "../../topology/testing/stack.js";
 import { copyProjectFiles } from "./project-files.js";
 
 test("the saved project installs without the original directory, a registry or npm's cache", {

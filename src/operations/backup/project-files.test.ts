@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { type Files, minimal, sourceProject } from "../../artifacts/fabric/testing/project.js";
+import { type Files, minimal, sourceProject } from "../../../test/support/artifacts/chaincode-project.js";
 import { copyProjectFiles } from "./project-files.js";
 
 async function backUp(files: Files) {

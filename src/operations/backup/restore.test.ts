@@ -1,11 +1,11 @@
 /** The decisions of `backup restore`, with its reads of the backup, the servers and the ledgers replaced. */
 
 import { beforeEach, expect, test, vi } from "vitest";
+import { storedJournal } from "../../../test/support/state/stored.js";
+import { stackWith } from "../../../test/support/topology/rules/stack.js";
+import { fabricPlanOf } from "../../../test/support/topology/stack.js";
 import type { StateExport } from "../../state/export.js";
-import { storedJournal } from "../../state/testing.js";
 import { savedServices } from "../../topology/plan/backup.js";
-import { stackWith } from "../../topology/rules/testing/stack.js";
-import { fabricPlanOf } from "../../topology/testing/stack.js";
 import { commandHooks } from "../networks.js";
 import { refuseStaleComparison } from "../stack/current-state.js";
 import { exportState } from "../stack/stack-ref.js";

@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { describe, expect, test } from "vitest";
+import { referenceStack, settingsOf, withCouchdb } from "../../../test/support/topology/stack.js";
 import { planNetwork } from "../../topology/plan/plan.js";
-import { referenceStack, settingsOf, withCouchdb } from "../../topology/testing/stack.js";
 import { chaincodesToCall, lostReleases, offlineCommand, probeChaincodes } from "./command-hooks.js";
 
 describe("rebuild state", () => {

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
-import { readAllNodes } from "../../actions/fabric/ledger/stored-configs.js";
 import {
   damagedFile,
   extended,
   newChain,
   storedNetwork,
-} from "../../actions/fabric/testing/stored-network.js";
+} from "../../../test/support/actions/fabric/stored-network.js";
+import { readAllNodes } from "../../actions/fabric/ledger/stored-configs.js";
 import { damagedLedgers } from "./examine-ledgers.js";
 
 const chain = extended(newChain("etcdraft"), 5);

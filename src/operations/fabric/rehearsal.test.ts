@@ -1,11 +1,11 @@
 import { Duplex } from "node:stream";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { fabricPlanOf, referenceStack } from "../../../test/support/topology/stack.js";
 import * as zookeeper from "../../actions/fabric/kafka/zookeeper-wire.js";
 import * as tls from "../../actions/tls-over.js";
 import type { ConnectionPool } from "../../runtime/connection-pool.js";
 import * as volumes from "../../runtime/volume.js";
 import * as status from "../../topology/fabric/state/status.js";
-import { fabricPlanOf, referenceStack } from "../../topology/testing/stack.js";
 import type { RehearsedNode } from "../command-hooks.js";
 import * as stackRefs from "../stack/stack-ref.js";
 import * as operations from "./operations.js";

@@ -1,9 +1,9 @@
 import { Duplex } from "node:stream";
 import { expect, test } from "vitest";
+import { storedAction } from "../../../test/support/state/stored.js";
+import { fourNodes, settingsOf } from "../../../test/support/topology/fisco/chain.js";
 import type { Runtime, ServiceHandle } from "../../runtime/runtime.js";
 import { emptyStatus, statusIn } from "../../state/status.js";
-import { storedAction } from "../../state/testing.js";
-import { fourNodes, settingsOf } from "../../topology/fisco/testing/chain.js";
 import type { Plan } from "../../topology/plan/model/plan.js";
 import { planNetwork } from "../../topology/plan/plan.js";
 import type { StackRef } from "../stack/stack-ref.js";

@@ -1,8 +1,8 @@
 import { afterEach, expect, test, vi } from "vitest";
+import { referenceStack, settingsOf } from "../../../test/support/topology/stack.js";
 import { exitStatusOf } from "../../cli/commands/status.js";
 import { statusText } from "../../cli/output/status-text.js";
 import { planNetwork } from "../../topology/plan/plan.js";
-import { referenceStack, settingsOf } from "../../topology/testing/stack.js";
 import { collectStatus } from "./collect-status.js";
 
 afterEach(() => void vi.unstubAllEnvs());

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
+import { storedAction, storedCommand } from "../../../test/support/state/stored.js";
 import type { StateExport } from "../../state/export.js";
 import type { StateResource } from "../../state/resources.js";
 import { statusIn } from "../../state/status.js";
-import { storedAction, storedCommand } from "../../state/testing.js";
 import { desiredChannels } from "../../topology/fabric/health/drift/desired.js";
 import { desiredFromState } from "./drift-desired.js";
 

@@ -3,13 +3,13 @@ import { chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
+import { referenceStack, settingsOf } from "../../../test/support/topology/stack.js";
 import { planNetwork } from "../../topology/plan/plan.js";
-import { referenceStack, settingsOf } from "../../topology/testing/stack.js";
 import { inspectionScript, parseInspection } from "./server-inspection.js";
 
 const plan = planNetwork(settingsOf(referenceStack()), { stack: "dev" });
 const services = plan.services.filter(({ server }) => server === "p1");
-const certificates = join(import.meta.dirname, "../../protocols/fabric/blocks/testing/certificates");
+const certificates = join(import.meta.dirname, "../../../test/support/protocols/blocks/certificates");
 const tlsCa = readFileSync(join(certificates, "Org1MSP-tlsca.pem"));
 
 const running = `container {"Name":"/dev-peer0.org1.example.com","State":{"Status":"running","Running":true,"OOMKilled":false,"ExitCode":0,"StartedAt":"2025-06-01T10:00:00.123456789Z"},"RestartCount":2,"Image":"sha256:ab","Config":{"Labels":{"consortium.service":"peer0.org1.example.com","consortium.role":"peer"}}}`;

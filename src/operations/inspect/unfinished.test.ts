@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { storedRecord, storedStatus } from "../../state/testing.js";
+import { storedRecord, storedStatus } from "../../../test/support/state/stored.js";
+import { fabricPlanOf, referenceStack } from "../../../test/support/topology/stack.js";
 import { caDatabaseName } from "../../topology/fabric/changes/pki/issued.js";
-import { fabricPlanOf, referenceStack } from "../../topology/testing/stack.js";
 import { withRevokedKeys } from "./unfinished.js";
 
 const plan = fabricPlanOf(referenceStack(), "dev");

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
+import { healthyObservation, plan, withServer } from "../../../test/support/topology/observations.js";
 import { type PeerResponse, peerRules } from "../../topology/fabric/health/quorums/ledgers.js";
 import { statusOf } from "../../topology/health/status/evaluate.js";
 import type { ObservedServer } from "../../topology/health/status/observed.js";
-import { healthyObservation, plan, withServer } from "../../topology/health/status/testing.js";
 import { qualifiedName, reasonsToKeepVolumes, type StackVolume, selectUnused } from "./volume-use.js";
 
 const unused: StackVolume = {

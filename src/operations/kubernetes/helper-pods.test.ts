@@ -1,12 +1,12 @@
 import type { V1Pod } from "@kubernetes/client-node";
 import { afterEach, expect, test, vi } from "vitest";
+import { clusterPlan, images } from "../../../test/support/topology/cluster.js";
 import { ConnectionPool } from "../../runtime/connection-pool.js";
 import * as client from "../../runtime/kubernetes/api.js";
 import { ClusterError } from "../../runtime/kubernetes/errors.js";
 import * as logs from "../../runtime/kubernetes/logs.js";
 import { openClaim } from "../../runtime/kubernetes/volume.js";
 import { podOf } from "../../topology/plan/kubernetes/pods.js";
-import { clusterPlan, images } from "../../topology/plan/kubernetes/testing.js";
 import { deploymentSpec } from "../../topology/plan/kubernetes/workloads.js";
 import { clusterOperations } from "./operations.js";
 

@@ -2,9 +2,9 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { clusterPlan } from "../../../test/support/topology/cluster.js";
 import { Api } from "../../runtime/kubernetes/api.js";
 import type { StateResource } from "../../state/resources.js";
-import { clusterPlan } from "../../topology/plan/kubernetes/testing.js";
 import { volumeUse } from "../inspect/volume-use.js";
 import { clusterOperations } from "./operations.js";
 

@@ -1,10 +1,10 @@
 import type { V1Pod } from "@kubernetes/client-node";
 import { afterEach, expect, test, vi } from "vitest";
+import { clusterPlan, images } from "../../../test/support/topology/cluster.js";
 import * as client from "../../runtime/kubernetes/api.js";
 import { ClusterError } from "../../runtime/kubernetes/errors.js";
 import * as status from "../../state/status.js";
 import { podOf } from "../../topology/plan/kubernetes/pods.js";
-import { clusterPlan, images } from "../../topology/plan/kubernetes/testing.js";
 import { deploymentSpec } from "../../topology/plan/kubernetes/workloads.js";
 import type { Sandbox } from "../target-operations.js";
 import { clusterBackup } from "./backup.js";

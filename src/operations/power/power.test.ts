@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { FakeServers } from "../../cli/testing/ensemble.js";
+import { FakeServers } from "../../../test/support/cli/ensemble.js";
 import { wavesOf } from "../../topology/health/waves.js";
 import { queryContainerStates } from "../command-context.js";
 import { selectServices } from "../selection.js";

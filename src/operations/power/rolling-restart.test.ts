@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { FakeServers } from "../../cli/testing/ensemble.js";
+import { FakeServers } from "../../../test/support/cli/ensemble.js";
+import { referenceStack, withCouchdb } from "../../../test/support/topology/stack.js";
 import { wavesOf } from "../../topology/health/waves.js";
-import { referenceStack, withCouchdb } from "../../topology/testing/stack.js";
 import { selectServices } from "../selection.js";
 import type { ServiceResult } from "./power.js";
 import { planRestart, rollingRestart } from "./rolling-restart.js";

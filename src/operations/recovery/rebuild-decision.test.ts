@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
+import { brokers, ensemble, ledgers, quorumOf, sealers } from "../../../test/support/topology/quorums.js";
 import { type RaftResponse, raftRules } from "../../topology/fabric/health/quorums/raft.js";
 import type { Health } from "../../topology/health/quorum/rules.js";
-import { brokers, ensemble, ledgers, quorumOf, sealers } from "../../topology/health/quorum/testing.js";
 import { decideRebuild, type FoundMember, failedAdditions, missingLedgers } from "./rebuild-decision.js";
 
 const channel = (leads: boolean, active: number) => ({

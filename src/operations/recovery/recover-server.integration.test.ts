@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
-import { startAgent, startServer } from "../../runtime/ssh/test-server.js";
-import { useLimits } from "../../runtime/testing.js";
-import { storedAction, storedCommand } from "../../state/testing.js";
+import { useLimits } from "../../../test/support/runtime/limits.js";
+import { startAgent, startServer } from "../../../test/support/runtime/ssh-server.js";
+import { storedAction, storedCommand } from "../../../test/support/state/stored.js";
 import { observeLostServer, recoverServerRefusals } from "./recover-server.js";
 
 useLimits({ openSeconds: 1, dialSeconds: 3 });

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { storedCommand } from "../../state/testing.js";
+import { storedCommand } from "../../../test/support/state/stored.js";
 import { preparationScripts } from "./recover-update.js";
 
 describe("rerun preparation", () => {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import { fabricPlanOf, referenceStack } from "../../../test/support/topology/stack.js";
 import type { StateResource } from "../../state/resources.js";
 import { volumeTargets } from "../../state/targets.js";
-import { fabricPlanOf, referenceStack } from "../../topology/testing/stack.js";
 import { withQuorums } from "./prerequisites.js";
 import { unreachableRefusals } from "./update.js";
 

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { referenceStack } from "../../topology/testing/stack.js";
+import { referenceStack } from "../../../test/support/topology/stack.js";
 import { readCurrentState } from "./current-state.js";
 import { loadPlan } from "./stack-ref.js";
 

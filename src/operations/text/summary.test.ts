@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import { referenceStack, settingsOf } from "../../../test/support/topology/stack.js";
+import { planOf, wefeStack } from "../../../test/support/topology/wefe/stack.js";
 import { planNetwork } from "../../topology/plan/plan.js";
-import { referenceStack, settingsOf } from "../../topology/testing/stack.js";
-import { planOf, wefeStack } from "../../topology/wefe/testing/stack.js";
 import { serverSummary } from "./summary.js";
 
 /** Returns the memory cell of a server's row. */

@@ -1,6 +1,6 @@
 import { Duplex } from "node:stream";
 import { expect, test } from "vitest";
-import { planOf, wefeStack } from "../../topology/wefe/testing/stack.js";
+import { planOf, wefeStack } from "../../../test/support/topology/wefe/stack.js";
 import type { RehearsedNode } from "../command-hooks.js";
 import { commandHooks } from "../networks.js";
 import { wefeRehearsal } from "./rehearsal.js";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { deliveredBlock, type TestWrite } from "../../../test/support/protocols/delivered-block.js";
 import { ConflictSearch, type Replay, type StateDatabase } from "./state-database.js";
-import { deliveredBlock, type TestWrite } from "./testing/delivered-block.js";
 
 /** Reads one block for each write, from block 1. */
 function conflictIn(

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { openssl } from "../../topology/fisco/testing/openssl.js";
+import { openssl } from "../../../test/support/topology/fisco/openssl.js";
 import { chainKey, keyPem, nodeId } from "./keys.js";
 
 const bytes = (hex: string) => Buffer.from(hex, "hex");

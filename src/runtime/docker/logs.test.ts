@@ -5,8 +5,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Duplex, PassThrough, Readable } from "node:stream";
 import { describe, expect, test } from "vitest";
+import { useLimits } from "../../../test/support/runtime/limits.js";
 import type { Connection } from "../ssh/index.js";
-import { useLimits } from "../testing.js";
 import { dockerLogs, LogReader, logPath } from "./logs.js";
 
 const head = "HTTP/1.0 200 OK\r\nContent-Type: application/vnd.docker.multiplexed-stream\r\n\r\n";

@@ -2,10 +2,10 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { newKey } from "../../../test/support/runtime/ssh-server.js";
+import { startSshAgent } from "../../../test/support/runtime/sshd.js";
 import { run } from "../process.js";
 import { connect, describeSkippedKeys } from "./connect.js";
-import { newKey } from "./test-server.js";
-import { startSshAgent } from "./test-sshd.js";
 
 let folder: string;
 beforeEach(() => {

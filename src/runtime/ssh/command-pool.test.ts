@@ -1,9 +1,9 @@
 import { setTimeout } from "node:timers/promises";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { startAgent, startServer } from "../../../test/support/runtime/ssh-server.js";
 import { CommandPool } from "./command-pool.js";
 import * as connecting from "./connect.js";
 import { SshError, type SshFailure } from "./errors.js";
-import { startAgent, startServer } from "./test-server.js";
 
 /** Starts a server whose logins fail after 2.1 s while `fault.failure` is set. */
 async function faultyServer() {

@@ -1,9 +1,9 @@
 import { expect, onTestFinished, test, vi } from "vitest";
+import { startAgent, startServer, type TestServerOptions } from "../../../test/support/runtime/ssh-server.js";
 import { sleep } from "../poll.js";
 import { inScope, logProgress } from "../scope.js";
 import { dial } from "./dial.js";
 import { SshPool } from "./pool.js";
-import { startAgent, startServer, type TestServerOptions } from "./test-server.js";
 import type { Connection } from "./types.js";
 
 async function sharedLogin(options: Partial<TestServerOptions> = {}) {

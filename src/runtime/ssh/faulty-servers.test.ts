@@ -1,7 +1,13 @@
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from "vitest";
-import { useLimits } from "../testing.js";
+import { useLimits } from "../../../test/support/runtime/limits.js";
+import {
+  type Fault,
+  startAgent,
+  startServer,
+  type TestAgent,
+  type TestServer,
+} from "../../../test/support/runtime/ssh-server.js";
 import { SshPool } from "./pool.js";
-import { type Fault, startAgent, startServer, type TestAgent, type TestServer } from "./test-server.js";
 
 useLimits({ killSeconds: 0.5, outputBytes: 1024 * 1024 });
 

@@ -2,11 +2,11 @@ import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import * as fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
+import { startAgent, type TestAgent } from "../../../test/support/runtime/ssh-server.js";
+import { haveSshd, startSshd } from "../../../test/support/runtime/sshd.js";
 import { dial } from "./dial.js";
 import { loginCommand, MarkedOutput } from "./login-shell.js";
 import { quote } from "./quote.js";
-import { startAgent, type TestAgent } from "./test-server.js";
-import { haveSshd, startSshd } from "./test-sshd.js";
 
 const shells = ["sh", "bash", "tcsh", "fish"].map((name) => `/usr/bin/${name}`).filter(existsSync);
 

@@ -5,12 +5,18 @@ import { join } from "node:path";
 import type { Duplex } from "node:stream";
 import { Readable } from "node:stream";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
+import {
+  newKey,
+  startAgent,
+  startServer,
+  type TestAgent,
+  type TestServer,
+} from "../../../test/support/runtime/ssh-server.js";
+import { haveSshd, startSshd } from "../../../test/support/runtime/sshd.js";
 import { inScope } from "../scope.js";
 import { dial } from "./dial.js";
 import { SshPool } from "./pool.js";
 import type { SshTarget } from "./target.js";
-import { newKey, startAgent, startServer, type TestAgent, type TestServer } from "./test-server.js";
-import { haveSshd, startSshd } from "./test-sshd.js";
 import type { Connection } from "./types.js";
 
 let agent: TestAgent;

@@ -1,14 +1,19 @@
 import { describe, expect, test } from "vitest";
+import type { StoredResource } from "../../../test/support/state/stored.js";
+import {
+  storedAction,
+  storedCommand,
+  storedResource,
+  storedStatus,
+} from "../../../test/support/state/stored.js";
+import { bigServer, stackWith } from "../../../test/support/topology/rules/stack.js";
+import { fabricPlanOf } from "../../../test/support/topology/stack.js";
+import { fixturePackage, wefeStack } from "../../../test/support/topology/wefe/stack.js";
 import { loadStack } from "../../config/load.js";
 import { emptyStatus, type Status } from "../../state/status.js";
-import type { StoredResource } from "../../state/testing.js";
-import { storedAction, storedCommand, storedResource, storedStatus } from "../../state/testing.js";
 import { fabricRefusals, plannedFacts } from "../fabric/changes/history/refusals.js";
 import { deployedFabric } from "../fabric/state/status.js";
 import { checkStack } from "../rules/check.js";
-import { bigServer, stackWith } from "../rules/testing/stack.js";
-import { fabricPlanOf } from "../testing/stack.js";
-import { fixturePackage, wefeStack } from "../wefe/testing/stack.js";
 import { checkChanges, deployedIdentities, plannedIdentities, servingBuilds } from "./deployed.js";
 import { identityChanges } from "./identities.js";
 

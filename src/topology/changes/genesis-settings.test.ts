@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
-import { fourNodes } from "../fisco/testing/chain.js";
+import { planWithoutFabric } from "../../../test/support/topology/bridged.js";
+import { fourNodes } from "../../../test/support/topology/fisco/chain.js";
+import { referenceStack, settingsOf, thirteenServers } from "../../../test/support/topology/stack.js";
 import { networkTypes } from "../networks.js";
 import { planNetwork } from "../plan/plan.js";
-import { planWithoutFabric } from "../testing/bridged.js";
-import { referenceStack, settingsOf, thirteenServers } from "../testing/stack.js";
 import { currentGenesisSettings, type Transition } from "./genesis-settings.js";
 
 interface Values {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import { referenceStack, settingsOf } from "../../../test/support/topology/stack.js";
+import { planOf, wefeStack } from "../../../test/support/topology/wefe/stack.js";
 import { planNetwork } from "../plan/plan.js";
-import { referenceStack, settingsOf } from "../testing/stack.js";
-import { planOf, wefeStack } from "../wefe/testing/stack.js";
 import { wavesOf } from "./waves.js";
 
 const plan = planNetwork(settingsOf(referenceStack()), { stack: "dev" });

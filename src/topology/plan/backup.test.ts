@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
+import { pathsOf } from "../../../test/support/topology/rules/stack.js";
+import { fabricPlanOf, referenceStack, withCouchdb } from "../../../test/support/topology/stack.js";
+import { planOf as wefePlanOf, wefeStack } from "../../../test/support/topology/wefe/stack.js";
 import { backup as backupSchema } from "../../config/backup-schema.js";
 import type { StackInput } from "../../config/schema.js";
 import { backupComplete, backupCredentials, backupRestDepth } from "../rules/backup.js";
-import { pathsOf } from "../rules/testing/stack.js";
-import { fabricPlanOf, referenceStack, withCouchdb } from "../testing/stack.js";
-import { planOf as wefePlanOf, wefeStack } from "../wefe/testing/stack.js";
 import { backupStages, repositoryOf, savedServices } from "./backup.js";
 import { neededImages } from "./images/needed.js";
 

@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test, vi } from "vitest";
+import { bridgedService } from "../../../test/support/topology/bridged.js";
+import { referenceStack, settingsOf } from "../../../test/support/topology/stack.js";
 import { sha256 } from "../../protocols/formats/sha256.js";
-import { bridgedService } from "../testing/bridged.js";
-import { referenceStack, settingsOf } from "../testing/stack.js";
 import { containerDefaults } from "./container.js";
 import { containerSpecV1 } from "./container-spec.js";
 import type { PlannedService } from "./model/service.js";

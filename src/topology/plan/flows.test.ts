@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { referenceStack, settingsOf, thirteenServers } from "../../../test/support/topology/stack.js";
 import type { StackInput } from "../../config/schema.js";
-import { referenceStack, settingsOf, thirteenServers } from "../testing/stack.js";
 import { firewallsOf, isOpenToAny } from "./firewall/openings.js";
 import { flowsOutput } from "./flows.js";
 import { planNetwork } from "./plan.js";

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
+import { fabricPlanOf, referenceStack } from "../../../test/support/topology/stack.js";
 import { parseHostKey, pendingHostKey } from "../../runtime/ssh/host-key.js";
 import { summaryRows } from "../changes/summary/text.js";
 import { faultTolerance } from "../health/quorum/may-restart.js";
 import { quorumRulesOf } from "../networks.js";
-import { fabricPlanOf, referenceStack } from "../testing/stack.js";
 import { ingressOf, machineNeeds, serversWithoutMachine, withMachines } from "./machines.js";
 
 const plan = fabricPlanOf(referenceStack(), "prod");

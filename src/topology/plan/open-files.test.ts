@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
+import { settingsWith, stackWith } from "../../../test/support/topology/rules/stack.js";
+import { planOf, wefeStack } from "../../../test/support/topology/wefe/stack.js";
 import { loadStack } from "../../config/load.js";
 import { checkStack } from "../rules/check.js";
-import { settingsWith, stackWith } from "../rules/testing/stack.js";
-import { planOf, wefeStack } from "../wefe/testing/stack.js";
 import type { Plan } from "./model/plan.js";
 import { planNetwork } from "./plan.js";
 

@@ -1,9 +1,9 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { settingsWith, stackWith } from "../../../test/support/topology/rules/stack.js";
+import { planOf, wefeStack } from "../../../test/support/topology/wefe/stack.js";
 import { loadStack } from "../../config/load.js";
 import { checkStack } from "../rules/check.js";
-import { settingsWith, stackWith } from "../rules/testing/stack.js";
-import { planOf, wefeStack } from "../wefe/testing/stack.js";
 import { containerSpecV1 } from "./container-spec.js";
 import { podOf } from "./kubernetes/pods.js";
 import { claimSpec, podSpec } from "./kubernetes/workloads.js";

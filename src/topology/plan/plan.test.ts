@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
+import { type ReferenceStack, referenceStack, settingsOf } from "../../../test/support/topology/stack.js";
 import type { StackInput } from "../../config/schema.js";
-import { type ReferenceStack, referenceStack, settingsOf } from "../testing/stack.js";
 import type { Plan } from "./model/plan.js";
 import type { PlannedService } from "./model/service.js";
 import { planNetwork } from "./plan.js";

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { referenceStack, settingsOf } from "../testing/stack.js";
+import { referenceStack, settingsOf } from "../../../test/support/topology/stack.js";
 import { planNetwork } from "./plan.js";
 import { PortPlan, secondaryPort } from "./ports.js";
 

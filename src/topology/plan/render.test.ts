@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { settingsWith } from "../rules/testing/stack.js";
+import { settingsWith } from "../../../test/support/topology/rules/stack.js";
 import { planNetwork } from "./plan.js";
 import { renderServices } from "./render.js";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { referenceStack, settingsOf, withCouchdb } from "../testing/stack.js";
+import { referenceStack, settingsOf, withCouchdb } from "../../../test/support/topology/stack.js";
 import { planNetwork } from "./plan.js";
 import { sidecarsOf, withMembers, withSidecars } from "./sidecars.js";
 

@@ -1,12 +1,12 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
+import { shuffled, stacks } from "../../../test/support/topology/arbitrary-stacks.js";
+import { type ReferenceStack, settingsOf } from "../../../test/support/topology/stack.js";
 import type { StackInput } from "../../config/schema.js";
 import type { Plan } from "../plan/model/plan.js";
 import type { PlannedService } from "../plan/model/service.js";
 import { planNetwork } from "../plan/plan.js";
 import { checkPlan } from "../rules/index.js";
-import { shuffled, stacks } from "../testing/arbitrary-stacks.js";
-import { type ReferenceStack, settingsOf } from "../testing/stack.js";
 
 const planOf = (stack: StackInput): Plan => planNetwork(settingsOf(stack), { stack: "prod" });
 

@@ -1,13 +1,13 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
+import { stacks } from "../../../test/support/topology/arbitrary-stacks.js";
+import { settingsOf } from "../../../test/support/topology/stack.js";
 import { limitsFor, reserveFor, roles } from "../../config/tiers.js";
 import { formatSize, parseSize } from "../../config/units.js";
 import type { Plan } from "../plan/model/plan.js";
 import { planNetwork } from "../plan/plan.js";
 import { runRules } from "../rules/rule.js";
 import { serverFits } from "../rules/servers.js";
-import { stacks } from "../testing/arbitrary-stacks.js";
-import { settingsOf } from "../testing/stack.js";
 
 const MiB = 1024 ** 2;
 

@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
-import { planWithoutFabric } from "../testing/bridged.js";
+import { planWithoutFabric } from "../../../test/support/topology/bridged.js";
+import { planWith } from "../../../test/support/topology/rules/plan.js";
+import { pathsOf, settingsWith } from "../../../test/support/topology/rules/stack.js";
 import { addressFamily, addressTwice, addressUsable, bridgeSubnet, hostEntries } from "./addresses.js";
 import { runRules } from "./rule.js";
-import { planWith } from "./testing/plan.js";
-import { pathsOf, settingsWith } from "./testing/stack.js";
 
 describe("address family", () => {
   test.each([

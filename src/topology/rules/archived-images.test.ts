@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import { settingsWith } from "../../../test/support/topology/rules/stack.js";
 import type { ArchiveLookup } from "../plan/images/archive-image.js";
 import { checkArchivedImages } from "./archived-images.js";
-import { settingsWith } from "./testing/stack.js";
 
 const archive = (name: string, tags: readonly string[]): ArchiveLookup => ({
   kind: "image",

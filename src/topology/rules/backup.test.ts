@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
+import { storedStatus } from "../../../test/support/state/stored.js";
+import { settingsWith, stackWith } from "../../../test/support/topology/rules/stack.js";
 import { loadStack } from "../../config/load.js";
 import { emptyStatus } from "../../state/status.js";
-import { storedStatus } from "../../state/testing.js";
 import { planNetwork } from "../plan/plan.js";
-import { settingsWith, stackWith } from "./testing/stack.js";
 import { updateRefusals } from "./updates.js";
 
 const store = { repository: "s3:https://s3.example.com/ledger", password: "0123456789abcdef" };

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { parse } from "yaml";
+import { checkedOnCluster } from "../../../test/support/topology/cluster.js";
+import { bigServer } from "../../../test/support/topology/rules/stack.js";
 import { emptyStatus } from "../../state/status.js";
-import { checkedOnCluster } from "../plan/kubernetes/testing.js";
-import { bigServer } from "./testing/stack.js";
 import { updateRefusals } from "./updates.js";
 
 const org5 = "fabric.organizations.Org5";

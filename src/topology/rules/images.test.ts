@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
+import { serversOf, wefeChain } from "../../../test/support/topology/fisco/chain.js";
+import { pathsOf, settingsWith } from "../../../test/support/topology/rules/stack.js";
+import { settingsOf, wefeStack } from "../../../test/support/topology/wefe/stack.js";
 import type { FabricStack } from "../fabric/rules/stack.js";
-import { serversOf, wefeChain } from "../fisco/testing/chain.js";
-import { settingsOf, wefeStack } from "../wefe/testing/stack.js";
 import { archiveArchitecture, imageSource, registryUnused } from "./images.js";
 import { runRules } from "./rule.js";
-import { pathsOf, settingsWith } from "./testing/stack.js";
 
 const reference = (name: string) => `registry.example.com/${name}@sha256:${"0".repeat(64)}`;
 const all = ["fabric-zookeeper", "fabric-kafka", "fabric-orderer", "fabric-peer"];

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
+import { bigServer, pathsOf, settingsWith } from "../../../test/support/topology/rules/stack.js";
 import type { FabricStack } from "../fabric/rules/stack.js";
 import { planNetwork } from "../plan/plan.js";
 import { nameTwice, networkMissing, serviceTwice } from "./names.js";
-import { bigServer, pathsOf, settingsWith } from "./testing/stack.js";
 
 describe("name twice", () => {
   test.each([

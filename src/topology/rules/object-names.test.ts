@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
+import { stackWith } from "../../../test/support/topology/rules/stack.js";
 import { hasErrors } from "../../config/findings.js";
 import { loadStack } from "../../config/load.js";
 import { checkStack } from "./check.js";
-import { stackWith } from "./testing/stack.js";
 
 /** Properties that every JavaScript object inherits. */
 const names = ["constructor", "toString", "valueOf", "hasOwnProperty"];

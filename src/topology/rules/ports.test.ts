@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
+import { planWith } from "../../../test/support/topology/rules/plan.js";
+import { pathsOf, settingsWith } from "../../../test/support/topology/rules/stack.js";
 import { planNetwork } from "../plan/plan.js";
 import { portExposure, portOwn, portTwice } from "./ports.js";
-import { planWith } from "./testing/plan.js";
-import { pathsOf, settingsWith } from "./testing/stack.js";
 
 describe("port exposure", () => {
   /** Returns a plan with the named port rebound. */

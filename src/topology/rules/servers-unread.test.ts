@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import { stackWith } from "../../../test/support/topology/rules/stack.js";
 import { loadStack } from "../../config/load.js";
 import { checkStack } from "./check.js";
-import { stackWith } from "./testing/stack.js";
 
 const rulesOf = (changes: Readonly<Record<string, unknown>>) => {
   const loaded = loadStack(stackWith(changes), { stack: "test", directory: "/nonexistent" });

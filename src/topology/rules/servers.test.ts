@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
+import { bigServer, pathsOf, settingsWith } from "../../../test/support/topology/rules/stack.js";
 import { planNetwork } from "../plan/plan.js";
 import { runRules } from "./rule.js";
 import { jumpAndProxy, jumpHost, loginTwice, proxySecret, serverFits, unknownServer } from "./servers.js";
-import { bigServer, pathsOf, settingsWith } from "./testing/stack.js";
 
 describe("jump host", () => {
   const bastion = { host: "bastion.example.com", hostKey: bigServer("198.51.100.1").hostKey };

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
+import { storedStatus } from "../../../test/support/state/stored.js";
+import { settingsWith, stackWith } from "../../../test/support/topology/rules/stack.js";
 import { loadStack } from "../../config/load.js";
 import { withoutSecrets } from "../../config/secrets.js";
-import { storedStatus } from "../../state/testing.js";
 import { comparableSettings } from "../changes/summary/settings.js";
 import { planNetwork } from "../plan/plan.js";
 import { checkSettings } from "./index.js";
-import { settingsWith, stackWith } from "./testing/stack.js";
 import { updateRefusals } from "./updates.js";
 
 const plain = { overrides: { peer: { env: { API_KEY: "hunter2" } } } };

@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
+import { planOf, settingsOf, wefeStack } from "../../../test/support/topology/wefe/stack.js";
 import type { CommonTier } from "../../config/enums.js";
 import { runRules } from "../rules/rule.js";
 import { serverFits } from "../rules/servers.js";
 import { limitsOnUnionServer } from "./network-type.js";
-import { planOf, settingsOf, wefeStack } from "./testing/stack.js";
 
 describe("chain limits", () => {
   const GiB = 1024;

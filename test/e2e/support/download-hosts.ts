@@ -13,12 +13,12 @@ import { buildPlugins } from "../../../dev/providers/build.js";
 import { pulumiArchiveUrl, pulumiChecksumsUrl } from "../../../dev/scripts/setup/pulumi-cli.js";
 import { toolFolder } from "../../../dev/tools/go-tools.js";
 import { chosenSource } from "../../../dev/tools/source.js";
-import type { ServerIdentity } from "../../../src/actions/images/testing/certificates.js";
-import { type Mirror, startMirror } from "../../../src/actions/images/testing/mirror.js";
 import { sha256 } from "../../../src/protocols/formats/sha256.js";
 import { cachePath } from "../../../src/runtime/checkout.js";
 import { run } from "../../../src/runtime/process.js";
 import { publishedImage } from "../../../src/topology/fabric/plan/versions.js";
+import type { ServerIdentity } from "../../support/actions/images/certificates.js";
+import { type Mirror, startMirror } from "../../support/actions/images/mirror.js";
 
 export const downloadHostNames = ["github.com", "api.github.com", "get.pulumi.com", "registry-1.docker.io"];
 

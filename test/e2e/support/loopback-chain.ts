@@ -11,17 +11,17 @@ import { ChannelClient } from "../../../dev/lab/stubs/fisco/channel-client.js";
 import { type CnsEntry, cnsAddress, encodeInsert } from "../../../dev/lab/stubs/fisco/cns.js";
 import { nodeBundle } from "../../../dev/tools/bundle.js";
 import { root } from "../../../src/runtime/checkout.js";
-import { freePorts } from "../../../src/runtime/testing/ports.js";
 import { fiscoMaterial } from "../../../src/topology/fisco/plan/material.js";
 import type { FiscoSdk } from "../../../src/topology/fisco/plan/types.js";
+import type { PlannedService } from "../../../src/topology/plan/model/service.js";
+import { freePorts } from "../../support/runtime/ports.js";
 import {
   generateFiscoMaterial,
   planOf,
   serversOf,
   settingsOf,
   sourcesOf,
-} from "../../../src/topology/fisco/testing/chain.js";
-import type { PlannedService } from "../../../src/topology/plan/model/service.js";
+} from "../../support/topology/fisco/chain.js";
 
 const loopback = "127.0.0.1";
 

@@ -1,8 +1,8 @@
 import { docker } from "../../../dev/lab/docker.js";
-import { type Mirror, startMirror } from "../../../src/actions/images/testing/mirror.js";
 import defaultImages from "../../../src/config/default-images.json" with { type: "json" };
 import { cachePath } from "../../../src/runtime/checkout.js";
 import { publishedImage } from "../../../src/topology/fabric/plan/versions.js";
+import { type Mirror, startMirror } from "../../support/actions/images/mirror.js";
 import { usesPublished } from "./installed-package.js";
 
 /** Repository and tag, by the name of the lab's image. */

@@ -6,8 +6,8 @@ import { sha256 } from "../../../src/protocols/formats/sha256.js";
 import { checkoutPath } from "../../../src/runtime/checkout.js";
 import { run } from "../../../src/runtime/process.js";
 import type { SshTarget } from "../../../src/runtime/ssh/target.js";
-import { sshdConfig } from "../../../src/runtime/ssh/test-sshd.js";
-import { freePort } from "../../../src/runtime/testing/ports.js";
+import { freePort } from "../../support/runtime/ports.js";
+import { sshdConfig } from "../../support/runtime/sshd.js";
 
 // The name is unique per checkout and worker, because leftover containers are removed by name.
 const name = `consortium-lab-sshd-${sha256(checkoutPath()).slice(0, 8)}-${process.env.VITEST_POOL_ID}`;

@@ -16,7 +16,7 @@ import type { DescribedBlock } from "../../../src/protocols/ledger.js";
 import { cachePath, checkoutPath } from "../../../src/runtime/checkout.js";
 import { type ProcessResult, tryRun } from "../../../src/runtime/process.js";
 import { statusIn } from "../../../src/state/status.js";
-import type { ReferenceStack } from "../../../src/topology/testing/stack.js";
+import type { ReferenceStack } from "../../support/topology/stack.js";
 import { createWorkspace } from "./workspace.js";
 
 /** The parts of a stack file's `config:` that tests edit. */

@@ -7,8 +7,9 @@ import { updateProposal } from "../../../src/protocols/fabric/blocks/changes/pro
 import { readMsp } from "../../../src/protocols/fabric/blocks/msp.js";
 import { partnerGroup } from "../../../src/protocols/fabric/blocks/partners.js";
 import { acceptAll, policyOf } from "../../../src/protocols/fabric/blocks/policy/policies.js";
-import { bundleText } from "../../../src/protocols/fabric/blocks/testing/bundles.js";
-import { type Edit, forged, groupAt } from "../../../src/protocols/fabric/blocks/testing/edits.js";
+import { partnerOf, readBundle } from "../../../src/topology/fabric/plan/bundle.js";
+import { bundleText } from "../../support/protocols/blocks/bundles.js";
+import { type Edit, forged, groupAt } from "../../support/protocols/blocks/edits.js";
 import {
   field,
   inMsp,
@@ -16,9 +17,8 @@ import {
   relabelled,
   setPolicy,
   setValue,
-} from "../../../src/protocols/fabric/blocks/testing/hostile.js";
-import { organization } from "../../../src/protocols/fabric/blocks/testing/network.js";
-import { partnerOf, readBundle } from "../../../src/topology/fabric/plan/bundle.js";
+} from "../../support/protocols/blocks/hostile.js";
+import { organization } from "../../support/protocols/blocks/network.js";
 import type { Findings } from "../result.js";
 import type { Scenario } from "../scenario.js";
 import { ManualClient, memberIn } from "./manual-update.js";

@@ -3,18 +3,18 @@
 import { randomBytes } from "node:crypto";
 import { OrdererClient } from "../../../src/actions/fabric/orderer-client.js";
 import type { Operations } from "../../../src/actions/fabric/specs.js";
-import { direct } from "../../../src/actions/fabric/testing/loopback-orderers.js";
 import {
   configOf,
   configUpdate,
   type SigningIdentity,
   updateEnvelope,
 } from "../../../src/protocols/fabric/blocks/index.js";
-import type { Edit } from "../../../src/protocols/fabric/blocks/testing/edits.js";
-import { unverifiableSignature } from "../../../src/protocols/fabric/blocks/testing/hostile.js";
-import { signUpdate } from "../../../src/protocols/fabric/blocks/testing/signed.js";
 import { Deadline, pollUntil } from "../../../src/runtime/poll.js";
 import type { DialledOrderer } from "../../../src/topology/fabric/state/specs.js";
+import { direct } from "../../support/actions/fabric/loopback-orderers.js";
+import type { Edit } from "../../support/protocols/blocks/edits.js";
+import { unverifiableSignature } from "../../support/protocols/blocks/hostile.js";
+import { signUpdate } from "../../support/protocols/blocks/signed.js";
 
 /** Returns an organisation with one of its users. */
 export function memberIn({ organizations }: Operations, name: string, user = "Admin") {

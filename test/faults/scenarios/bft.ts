@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { common } from "@hyperledger/fabric-protos";
 import { configOf, configUpdate, updateEnvelope } from "../../../src/protocols/fabric/blocks/index.js";
-import { signUpdate } from "../../../src/protocols/fabric/blocks/testing/signed.js";
+import { signUpdate } from "../../support/protocols/blocks/signed.js";
 import { applyChange, consenterAdded, peerAdded } from "../changes.js";
 import { leaveUnrevoked } from "../edits.js";
 import { type Episode, episodeScenario } from "../episodes.js";

@@ -1,7 +1,7 @@
 import { cp, mkdtemp, rm } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { withAccepted } from "../../../src/actions/risks.js";
-import { selecting } from "../../../src/cli/testing.js";
+import { selecting } from "../../support/cli/cli.js";
 import { startFabricCa } from "../../support/fabric-ca.js";
 import { FabricTarget } from "../../support/load/fabric.js";
 import { createSoftHsm, type KeyStore, keysInState, startVault } from "../../support/signers.js";

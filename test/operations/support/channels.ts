@@ -6,8 +6,8 @@ import * as readers from "../../../src/actions/fabric/channel/channel-reader.js"
 import { OrdererClient } from "../../../src/actions/fabric/orderer-client.js";
 import { reviewProposal, updateProposal } from "../../../src/protocols/fabric/blocks/changes/proposal.js";
 import { configOf, type Genesis, genesisBlock } from "../../../src/protocols/fabric/blocks/index.js";
-import { forged } from "../../../src/protocols/fabric/blocks/testing/edits.js";
-import { origin, raftChannel } from "../../../src/protocols/fabric/blocks/testing/network.js";
+import { forged } from "../../support/protocols/blocks/edits.js";
+import { origin, raftChannel } from "../../support/protocols/blocks/network.js";
 import type { Effects } from "./effects.js";
 
 /** Issues a P-256 certificate. Without an issuer, it is that of a CA. */

@@ -34,13 +34,13 @@ import { recoverUpdateOperation } from "../../../src/operations/recovery/recover
 import * as target from "../../../src/operations/target.js";
 import type { TargetOperations } from "../../../src/operations/target-operations.js";
 import { type Genesis, genesisBlock } from "../../../src/protocols/fabric/blocks/index.js";
-import { origin, raftChannel } from "../../../src/protocols/fabric/blocks/testing/network.js";
 import * as ssh from "../../../src/runtime/ssh/index.js";
 import { formatRecord } from "../../../src/state/records.js";
-import { storedCommand, storedJournal } from "../../../src/state/testing.js";
 import type { Phase } from "../../../src/topology/fabric/changes/migration/phases.js";
 import * as fabricStatus from "../../../src/topology/fabric/state/status.js";
 import type { PlannedService } from "../../../src/topology/plan/model/service.js";
+import { origin, raftChannel } from "../../support/protocols/blocks/network.js";
+import { storedCommand, storedJournal } from "../../support/state/stored.js";
 import { shortName } from "./effects.js";
 import type { FakeStack } from "./stack.js";
 import { stacks } from "./stacks.js";

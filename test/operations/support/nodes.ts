@@ -6,9 +6,9 @@ import { commandHooks } from "../../../src/operations/networks.js";
 import { ConnectionPool } from "../../../src/runtime/connection-pool.js";
 import * as docker from "../../../src/runtime/docker/runtime.js";
 import type { ServiceHandle } from "../../../src/runtime/runtime.js";
-import { observedChain } from "../../../src/topology/fisco/testing/health.js";
 import type { MemberProbeResult } from "../../../src/topology/health/quorum/rules.js";
 import type { Plan } from "../../../src/topology/plan/model/plan.js";
+import { observedChain } from "../../support/topology/fisco/health.js";
 import { type Effects, shortName } from "./effects.js";
 
 /** A container, and the ledgers of the node in it. */

@@ -1,6 +1,6 @@
 import type { StackInput } from "../../../src/config/schema.js";
-import { fourNodes, serversOf } from "../../../src/topology/fisco/testing/chain.js";
-import { referenceStack } from "../../../src/topology/testing/stack.js";
+import { fourNodes, serversOf } from "../../support/topology/fisco/chain.js";
+import { referenceStack } from "../../support/topology/stack.js";
 
 const common = (...servers: string[]) =>
   ({

@@ -3,7 +3,7 @@ import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import { loadStack, readStackFile } from "../../../src/config/load.js";
 import { checkStack } from "../../../src/topology/rules/check.js";
-import { bigServer } from "../../../src/topology/rules/testing/stack.js";
+import { bigServer } from "../../support/topology/rules/stack.js";
 
 const project = join(import.meta.dirname, "../../..");
 

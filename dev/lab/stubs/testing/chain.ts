@@ -3,7 +3,7 @@
 import { createPublicKey } from "node:crypto";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { freePorts } from "../../../../src/runtime/testing/ports.js";
+import { freePorts } from "../../../../test/support/runtime/ports.js";
 import { nodeIdOf } from "../fisco/certificates.js";
 import { type CertificateOptions, type Issued, issue } from "./certificates.js";
 

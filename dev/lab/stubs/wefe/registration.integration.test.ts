@@ -7,7 +7,7 @@ import { waitForService } from "../../../../src/actions/gates/probe-service.js";
 import type { ServiceHandle } from "../../../../src/runtime/runtime.js";
 import { wavesOf } from "../../../../src/topology/health/waves.js";
 import { explainExitLog } from "../../../../src/topology/networks.js";
-import { planOf, wefeStack } from "../../../../src/topology/wefe/testing/stack.js";
+import { planOf, wefeStack } from "../../../../test/support/topology/wefe/stack.js";
 import { cnsAddress, encodeInsert } from "../fisco/cns.js";
 import { readNode, startNode } from "../fisco/node.js";
 import { writeChain } from "../testing/chain.js";

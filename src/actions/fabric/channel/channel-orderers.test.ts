@@ -2,14 +2,14 @@ import { generateKeyPairSync } from "node:crypto";
 import { common } from "@hyperledger/fabric-protos";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { issue } from "../../../../dev/lab/stubs/testing/certificates.js";
+import { forged } from "../../../../test/support/protocols/blocks/edits.js";
+import { bftChannel, origin, raftChannel } from "../../../../test/support/protocols/blocks/network.js";
 import {
   channelRoot,
   type Genesis,
   genesisBlock,
   nextChange,
 } from "../../../protocols/fabric/blocks/index.js";
-import { forged } from "../../../protocols/fabric/blocks/testing/edits.js";
-import { bftChannel, origin, raftChannel } from "../../../protocols/fabric/blocks/testing/network.js";
 import type { Runtime } from "../../../runtime/runtime.js";
 import type { ChannelOrderer } from "../../../topology/fabric/state/specs.js";
 import type { TlsClient } from "../../tls-over.js";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import { forged } from "../../../../test/support/protocols/blocks/edits.js";
+import { bftChannel, origin } from "../../../../test/support/protocols/blocks/network.js";
 import { genesisBlock, readBlock } from "../../../protocols/fabric/blocks/index.js";
-import { forged } from "../../../protocols/fabric/blocks/testing/edits.js";
-import { bftChannel, origin } from "../../../protocols/fabric/blocks/testing/network.js";
 import { Deadline } from "../../../runtime/poll.js";
 import type { OrdererClient } from "../orderer-client.js";
 import { ChannelReader } from "./channel-reader.js";

@@ -12,6 +12,9 @@ import {
   test,
   vi,
 } from "vitest";
+import { direct, LoopbackOrderers } from "../../../../test/support/actions/fabric/loopback-orderers.js";
+import { TestChannel } from "../../../../test/support/actions/fabric/test-channel.js";
+import { type Edit, editMsp, forged, groupAt } from "../../../../test/support/protocols/blocks/edits.js";
 import { withAnchors } from "../../../protocols/fabric/blocks/anchors.js";
 import { batchValues } from "../../../protocols/fabric/blocks/batch.js";
 import { configValue } from "../../../protocols/fabric/blocks/group.js";
@@ -22,11 +25,8 @@ import {
   signedUpdate,
 } from "../../../protocols/fabric/blocks/index.js";
 import { policyOf } from "../../../protocols/fabric/blocks/policy/policies.js";
-import { type Edit, editMsp, forged, groupAt } from "../../../protocols/fabric/blocks/testing/edits.js";
 import { inScope } from "../../../runtime/scope.js";
 import { OrdererClient } from "../orderer-client.js";
-import { direct, LoopbackOrderers } from "../testing/loopback-orderers.js";
-import { TestChannel } from "../testing/test-channel.js";
 import { ChannelOrderers } from "./channel-orderers.js";
 import { adminPortOf } from "./participation.js";
 import { addCrls, publishMissing } from "./publish-crls.js";

@@ -1,7 +1,7 @@
 import { common, peer } from "@hyperledger/fabric-protos";
 import { afterEach, expect, test, vi } from "vitest";
+import { origin, raftChannel } from "../../../../test/support/protocols/blocks/network.js";
 import { type ChaincodeCall, genesisBlock } from "../../../protocols/fabric/blocks/index.js";
-import { origin, raftChannel } from "../../../protocols/fabric/blocks/testing/network.js";
 import * as runtimes from "../../../runtime/create-runtime.js";
 import { Deadline } from "../../../runtime/poll.js";
 import type { JoinSpec } from "../../../topology/fabric/state/specs.js";

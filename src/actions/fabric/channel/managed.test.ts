@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { raftChannel } from "../../../protocols/fabric/blocks/testing/network.js";
+import { raftChannel } from "../../../../test/support/protocols/blocks/network.js";
 import { nextAnchorRevisions } from "../../../topology/fabric/changes/managed.js";
 import { mergeManaged } from "./managed.js";
 

@@ -3,22 +3,22 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { readProposal } from "../../../protocols/fabric/blocks/changes/proposal.js";
-import { channelRoot } from "../../../protocols/fabric/blocks/channel-groups.js";
-import { bytesOf } from "../../../protocols/fabric/blocks/group.js";
-import { mspsOf, readBlock, settingsOf } from "../../../protocols/fabric/blocks/index.js";
-import { policyOf } from "../../../protocols/fabric/blocks/policy/policies.js";
-import { asPartner } from "../../../protocols/fabric/blocks/testing/bundles.js";
-import { editMsp, groupAt } from "../../../protocols/fabric/blocks/testing/edits.js";
+import { LoopbackOrderers } from "../../../../test/support/actions/fabric/loopback-orderers.js";
+import { TestChannel } from "../../../../test/support/actions/fabric/test-channel.js";
+import { asPartner } from "../../../../test/support/protocols/blocks/bundles.js";
+import { editMsp, groupAt } from "../../../../test/support/protocols/blocks/edits.js";
 import {
   field,
   obstruct,
   setPolicy,
   unverifiableSignature,
-} from "../../../protocols/fabric/blocks/testing/hostile.js";
-import { signUpdate } from "../../../protocols/fabric/blocks/testing/signed.js";
-import { LoopbackOrderers } from "../testing/loopback-orderers.js";
-import { TestChannel } from "../testing/test-channel.js";
+} from "../../../../test/support/protocols/blocks/hostile.js";
+import { signUpdate } from "../../../../test/support/protocols/blocks/signed.js";
+import { readProposal } from "../../../protocols/fabric/blocks/changes/proposal.js";
+import { channelRoot } from "../../../protocols/fabric/blocks/channel-groups.js";
+import { bytesOf } from "../../../protocols/fabric/blocks/group.js";
+import { mspsOf, readBlock, settingsOf } from "../../../protocols/fabric/blocks/index.js";
+import { policyOf } from "../../../protocols/fabric/blocks/policy/policies.js";
 import { writeProposal } from "./proposals.js";
 
 const network = new LoopbackOrderers();

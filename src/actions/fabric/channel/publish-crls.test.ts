@@ -1,9 +1,9 @@
 import { afterEach, expect, test, vi } from "vitest";
+import { editMsp, forged } from "../../../../test/support/protocols/blocks/edits.js";
+import { organization, origin, raftChannel } from "../../../../test/support/protocols/blocks/network.js";
+import { issueCrl } from "../../../../test/support/protocols/blocks/signed.js";
 import { testCa } from "../../../../test/support/test-ca.js";
 import { genesisBlock, readBlock } from "../../../protocols/fabric/blocks/index.js";
-import { editMsp, forged } from "../../../protocols/fabric/blocks/testing/edits.js";
-import { organization, origin, raftChannel } from "../../../protocols/fabric/blocks/testing/network.js";
-import { issueCrl } from "../../../protocols/fabric/blocks/testing/signed.js";
 import type { Runtime } from "../../../runtime/runtime.js";
 import type { ChannelOrderer } from "../../../topology/fabric/state/specs.js";
 import { OrdererClient } from "../orderer-client.js";

@@ -1,9 +1,9 @@
 import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { extended, newChain, storedNetwork } from "../../../../test/support/actions/fabric/stored-network.js";
 import * as scope from "../../../runtime/scope.js";
 import * as volumes from "../../../runtime/volume.js";
 import { awaitedFile } from "../../../topology/fabric/plan/peer-start.js";
 import { withAccepted } from "../../risks.js";
-import { extended, newChain, storedNetwork } from "../testing/stored-network.js";
 import { holdPeers } from "./hold-peers.js";
 import { exposureCheck } from "./revocation-check.js";
 

@@ -1,7 +1,13 @@
 import { X509Certificate } from "node:crypto";
 import { expect, test } from "vitest";
+import {
+  blockFile,
+  extended,
+  newChain,
+  signers,
+  storedNetwork,
+} from "../../../../test/support/actions/fabric/stored-network.js";
 import { withAccepted } from "../../risks.js";
-import { blockFile, extended, newChain, signers, storedNetwork } from "../testing/stored-network.js";
 import { acceptedAtStart, closeExposure, recordExposure } from "./revocation-check.js";
 
 const saved = extended(newChain("etcdraft"), 2);

@@ -1,5 +1,10 @@
 import { expect, test } from "vitest";
-import { blockFile, damagedFile, extended, newChain } from "../testing/stored-network.js";
+import {
+  blockFile,
+  damagedFile,
+  extended,
+  newChain,
+} from "../../../../test/support/actions/fabric/stored-network.js";
 import { savedBlockHash, verifySavedChains } from "./saved-ledger.js";
 
 const chain = extended(newChain("etcdraft"), 17);

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { leveldbFiles } from "../testing/leveldb.js";
+import { leveldbFiles } from "../../../../test/support/actions/fabric/leveldb.js";
 import { damagedPrivateData } from "./saved-private-data.js";
 
 const store = "/0/ledgersData/pvtdataStore";

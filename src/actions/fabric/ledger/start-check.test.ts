@@ -1,5 +1,11 @@
 import { expect, test } from "vitest";
-import { blockFile, extended, newChain, type Stored, storedNetwork } from "../testing/stored-network.js";
+import {
+  blockFile,
+  extended,
+  newChain,
+  type Stored,
+  storedNetwork,
+} from "../../../../test/support/actions/fabric/stored-network.js";
 import { partnerRefusal, startRefusal } from "./start-check.js";
 import { StoredLedger } from "./stored-ledger.js";
 

@@ -1,7 +1,7 @@
 import { common } from "@hyperledger/fabric-protos";
 import { afterEach, expect, test, vi } from "vitest";
+import { deliveredBlock, type TestWrite } from "../../../../test/support/protocols/delivered-block.js";
 import { encode } from "../../../protocols/fabric/blocks/message.js";
-import { deliveredBlock, type TestWrite } from "../../../protocols/fabric/testing/delivered-block.js";
 import { withAccepted } from "../../risks.js";
 import { OrganizationClient } from "../organization-client.js";
 import { type StateDatabaseCheckSpec, stateDatabaseCheck } from "./state-database-check.js";

@@ -1,5 +1,11 @@
 import { expect, test } from "vitest";
-import { blockFile, damagedFile, extended, newChain, storedNetwork } from "../testing/stored-network.js";
+import {
+  blockFile,
+  damagedFile,
+  extended,
+  newChain,
+  storedNetwork,
+} from "../../../../test/support/actions/fabric/stored-network.js";
 import { partnerRefusal, startRefusal } from "./start-check.js";
 import { newestConfig } from "./stored-configs.js";
 import { readNodes } from "./stored-nodes.js";

@@ -5,8 +5,8 @@ import { afterEach, expect, test, vi } from "vitest";
 import { Fields } from "../../../../dev/providers/rpc/fields.js";
 import { createSelfSigned, distinguishedName } from "../../../../dev/providers/tls/certificate.js";
 import { keyTexts, newPrivateKey } from "../../../../dev/providers/tls/keys.js";
+import { quorum } from "../../../../test/support/actions/gate-quorum.js";
 import type { ServiceHandle } from "../../../runtime/runtime.js";
-import { quorum } from "../../gates/testing.js";
 import type { GateMember } from "../../specs.js";
 import { describeReplay, queryPeer, readValidations } from "./ledger.js";
 

@@ -1,8 +1,8 @@
 import { beforeEach, expect, test, vi } from "vitest";
+import { clusterPlan, images } from "../../../../test/support/topology/cluster.js";
 import { ClusterError } from "../../../runtime/kubernetes/errors.js";
 import { logWarning } from "../../../runtime/scope.js";
 import type { Status } from "../../../state/status.js";
-import { clusterPlan, images } from "../../../topology/plan/kubernetes/testing.js";
 import { enforcesPolicies } from "./probe-policies.js";
 import { clusterPreflight } from "./run.js";
 import { clusterCheckSpec } from "./spec.js";

@@ -1,7 +1,7 @@
 import { spawn } from "node:child_process";
 import { afterEach, expect, onTestFinished, test, vi } from "vitest";
+import { freePort } from "../../../../test/support/runtime/ports.js";
 import { tryRun } from "../../../runtime/process.js";
-import { freePort } from "../../../runtime/testing/ports.js";
 import { isBlocked, probeScripts } from "./probe-policies.js";
 
 afterEach(() => void vi.useRealTimers());

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { clusterPlan, images } from "../../../../test/support/topology/cluster.js";
 import type { Manifest } from "../../../topology/plan/kubernetes/objects.js";
-import { clusterPlan, images } from "../../../topology/plan/kubernetes/testing.js";
 import { withLive } from "./dry-run.js";
 import type { ClusterFacts } from "./facts.js";
 import { evaluateCluster } from "./run.js";

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
+import { readKeys, readText } from "../../../../test/support/artifacts/compose.js";
 import type { VendorService } from "../../../topology/wefe/plan/package/types.js";
 import { type ComposeKey, composeKeys, type MappedKey, type Section } from "./keys.js";
-import { readKeys, readText } from "./testing.js";
 
 const bridge = { kind: "bridge", network: "default", aliases: [] } as const;
 

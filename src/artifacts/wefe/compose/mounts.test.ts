@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { findingsOf, readKeys, readText, serviceText } from "./testing.js";
+import { findingsOf, readKeys, readText, serviceText } from "../../../../test/support/artifacts/compose.js";
 
 const content = (source: string, access: "read" | "write" = "write") => ({
   kind: "package",

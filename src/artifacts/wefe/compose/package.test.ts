@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { packageOf } from "../../../topology/wefe/plan/package/testing/package.js";
+import { findingsOf, readKeys, readText, serviceText } from "../../../../test/support/artifacts/compose.js";
+import { packageOf } from "../../../../test/support/topology/wefe/package.js";
 import { composeDirectories, readComposePackage } from "./package.js";
-import { findingsOf, readKeys, readText, serviceText } from "./testing.js";
 
 const reading = { vendorRoot: "/opt/wefe" };
 

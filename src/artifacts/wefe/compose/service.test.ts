@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { findingsOf, readKeys } from "./testing.js";
+import { findingsOf, readKeys } from "../../../../test/support/artifacts/compose.js";
 
 describe("ports", () => {
   const one = (published: number, target: number) => ({ published, target });

@@ -1,10 +1,10 @@
 import { afterEach, expect, test, vi } from "vitest";
+import { forged } from "../../../../test/support/protocols/blocks/edits.js";
+import { origin, raftChannel } from "../../../../test/support/protocols/blocks/network.js";
+import { fabricPlanOf, referenceStack } from "../../../../test/support/topology/stack.js";
 import { OrdererClient } from "../../../actions/fabric/orderer-client.js";
 import { channelRoot, genesisBlock } from "../../../protocols/fabric/blocks/index.js";
-import { forged } from "../../../protocols/fabric/blocks/testing/edits.js";
-import { origin, raftChannel } from "../../../protocols/fabric/blocks/testing/network.js";
 import { stateChange } from "../../../topology/fabric/changes/migration/changes.js";
-import { fabricPlanOf, referenceStack } from "../../../topology/testing/stack.js";
 import { restoreObstacles } from "./channels.js";
 import type { Migration } from "./migration.js";
 

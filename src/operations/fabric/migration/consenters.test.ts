@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { issue } from "../../../../dev/lab/stubs/testing/certificates.js";
+import { organization, raftChannel } from "../../../../test/support/protocols/blocks/network.js";
+import { fabricPlanOf, referenceStack } from "../../../../test/support/topology/stack.js";
 import { channelRoot, type Genesis } from "../../../protocols/fabric/blocks/index.js";
-import { organization, raftChannel } from "../../../protocols/fabric/blocks/testing/network.js";
 import type { Runtime } from "../../../runtime/runtime.js";
 import { observedConsensus, stateChange } from "../../../topology/fabric/changes/migration/changes.js";
-import { fabricPlanOf, referenceStack } from "../../../topology/testing/stack.js";
 import type { CommandContext } from "../../command-context.js";
 import { consensusChange } from "./consenters.js";
 

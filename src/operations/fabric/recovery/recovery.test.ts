@@ -1,13 +1,13 @@
 import { common } from "@hyperledger/fabric-protos";
 import { expect, test } from "vitest";
-import { startRefusal } from "../../../actions/fabric/ledger/start-check.js";
-import { readAllNodes } from "../../../actions/fabric/ledger/stored-configs.js";
 import {
   extended,
   newChain,
   type Stored,
   storedNetwork,
-} from "../../../actions/fabric/testing/stored-network.js";
+} from "../../../../test/support/actions/fabric/stored-network.js";
+import { startRefusal } from "../../../actions/fabric/ledger/start-check.js";
+import { readAllNodes } from "../../../actions/fabric/ledger/stored-configs.js";
 import type { Runtime } from "../../../runtime/runtime.js";
 import { stagingDirectory } from "../../../runtime/volume-directory.js";
 import { examineLedgers } from "../examine-ledgers.js";

@@ -1,8 +1,8 @@
 import type { common } from "@hyperledger/fabric-protos";
 import { describe, expect, test } from "vitest";
+import { channelBlock, channelConfig } from "../../../../test/support/protocols/blocks/channel-block.js";
+import { computeUpdate, decode } from "../../../../test/support/protocols/blocks/fabric-tools.js";
 import { type Anchor, anchorUpdate, readChannelConfig } from "./index.js";
-import { channelBlock, channelConfig } from "./testing/channel-block.js";
-import { computeUpdate, decode } from "./testing/fabric-tools.js";
 
 const peer0: Anchor = { host: "peer0.org1.example.com", port: 7051 };
 const peer1: Anchor = { host: "peer1.org1.example.com", port: 7051 };

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
+import { configtxOf, mspFolders } from "../../../../test/support/protocols/blocks/configtx.js";
+import { configtxgen, decode } from "../../../../test/support/protocols/blocks/fabric-tools.js";
+import { genesis, origin } from "../../../../test/support/protocols/blocks/network.js";
 import { channelCreation, signedUpdate } from "./index.js";
-import { configtxOf, mspFolders } from "./testing/configtx.js";
-import { configtxgen, decode } from "./testing/fabric-tools.js";
-import { genesis, origin } from "./testing/network.js";
 
 const creation = { version: "2.5", channel: "mychannel", mspIds: ["Org1MSP", "Org5MSP"] } as const;
 

@@ -1,14 +1,14 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { configtxOf, mspFolders } from "../../../../test/support/protocols/blocks/configtx.js";
+import { elementsOf } from "../../../../test/support/protocols/blocks/elements.js";
+import { configtxgen } from "../../../../test/support/protocols/blocks/fabric-tools.js";
+import { bftChannel, origin, raftChannel } from "../../../../test/support/protocols/blocks/network.js";
 import { genesisBlock } from "./index.js";
-import { configtxOf, mspFolders } from "./testing/configtx.js";
-import { elementsOf } from "./testing/elements.js";
-import { configtxgen } from "./testing/fabric-tools.js";
-import { bftChannel, origin, raftChannel } from "./testing/network.js";
 
 /** Output of configtxgen 3.1 for the same networks. The last test below writes it when run with `-u`. */
-const golden = new URL("testing/fabric3.golden.json", import.meta.url);
+const golden = new URL("../../../../test/support/protocols/blocks/fabric3.golden.json", import.meta.url);
 const networks = { raft: { ...raftChannel, version: "3.1" }, BFT: bftChannel } as const;
 
 test.each(["raft", "BFT"] as const)("the genesis block of a %s channel matches configtxgen 3.1", (name) => {

@@ -1,13 +1,18 @@
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
+import { configtxOf, mspFolders } from "../../../../test/support/protocols/blocks/configtx.js";
+import { configtxgen, decode } from "../../../../test/support/protocols/blocks/fabric-tools.js";
+import { genesis, origin, raftChannel } from "../../../../test/support/protocols/blocks/network.js";
 import { genesisBlock, readBlock, readChannelConfig } from "./index.js";
-import { configtxOf, mspFolders } from "./testing/configtx.js";
-import { configtxgen, decode } from "./testing/fabric-tools.js";
-import { genesis, origin, raftChannel } from "./testing/network.js";
 
 /** The block's `sha256` and its `configtxlator proto_decode` output. */
-const golden = JSON.parse(readFileSync(new URL("testing/genesis.golden.json", import.meta.url), "utf8")) as {
+const golden = JSON.parse(
+  readFileSync(
+    new URL("../../../../test/support/protocols/blocks/genesis.golden.json", import.meta.url),
+    "utf8",
+  ),
+) as {
   sha256: string;
   block: unknown;
 };

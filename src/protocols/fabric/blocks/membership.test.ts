@@ -1,9 +1,9 @@
 import { common } from "@hyperledger/fabric-protos";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
+import { bftChannel, organization, origin } from "../../../../test/support/protocols/blocks/network.js";
 import { genesisBlock } from "./genesis.js";
 import { channelRoot, type Genesis, nextChange, readChannelConfig } from "./index.js";
-import { bftChannel, organization, origin } from "./testing/network.js";
 
 const { ordering } = bftChannel;
 if (ordering.consensus.type !== "BFT") throw new Error("the channel is on BFT");

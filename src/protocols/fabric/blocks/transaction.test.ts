@@ -2,7 +2,7 @@ import { createHash, generateKeyPairSync, verify } from "node:crypto";
 import { common, ledger, msp, peer } from "@hyperledger/fabric-protos";
 import { expect, test } from "vitest";
 import { issue } from "../../../../dev/lab/stubs/testing/certificates.js";
-import { signLocally } from "./testing/signed.js";
+import { signLocally } from "../../../../test/support/protocols/blocks/signed.js";
 import { proposalOf, transactionOf, unexpectedLifecycleWrites } from "./transaction.js";
 
 const key = generateKeyPairSync("ec", { namedCurve: "P-256" });

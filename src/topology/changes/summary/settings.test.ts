@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import { type ReferenceStack, referenceStack } from "../../../../test/support/topology/stack.js";
 import { secretPlaceholder } from "../../../config/errors/redact.js";
 import { loadStack } from "../../../config/load.js";
-import { type ReferenceStack, referenceStack } from "../../testing/stack.js";
 import { changedSettingLines, comparableSettings, withoutIgnoredChanges } from "./settings.js";
 
 function comparable(edit: (stack: ReferenceStack) => unknown) {

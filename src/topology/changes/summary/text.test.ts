@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { fabricPlanOf, referenceStack, withCouchdb } from "../../testing/stack.js";
+import { fabricPlanOf, referenceStack, withCouchdb } from "../../../../test/support/topology/stack.js";
 import { type Changes, summaryIn, summaryText } from "./text.js";
 
 const plan = fabricPlanOf(withCouchdb(referenceStack()), "prod");

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
+import { raftChannel } from "../../../../test/support/protocols/blocks/network.js";
+import { storedAction, storedStatus } from "../../../../test/support/state/stored.js";
+import { fabricPlanOf, referenceStack } from "../../../../test/support/topology/stack.js";
 import { withBatchTimeout } from "../../../protocols/fabric/blocks/batch.js";
 import { anchorUpdate, channelRoot, genesisBlock } from "../../../protocols/fabric/blocks/index.js";
-import { raftChannel } from "../../../protocols/fabric/blocks/testing/network.js";
-import { storedAction, storedStatus } from "../../../state/testing.js";
-import { fabricPlanOf, referenceStack } from "../../testing/stack.js";
 import { setUpSteps, unfinishedSetUps } from "./set-up.js";
 
 const { fabric } = fabricPlanOf(referenceStack(), "dev").networks;

@@ -1,12 +1,17 @@
 import { expect, test } from "vitest";
+import {
+  storedAction,
+  storedRecord,
+  storedResource,
+  storedStatus,
+} from "../../../../test/support/state/stored.js";
+import { settingsWith } from "../../../../test/support/topology/rules/stack.js";
 import type { StateDatabase } from "../../../protocols/fabric/state-database.js";
 import { recordName } from "../../../state/records.js";
 import type { StateResource } from "../../../state/resources.js";
 import { settingsOutput, settingsType } from "../../../state/settings.js";
-import { storedAction, storedRecord, storedResource, storedStatus } from "../../../state/testing.js";
 import { summaryRows } from "../../changes/summary/text.js";
 import { planNetwork } from "../../plan/plan.js";
-import { settingsWith } from "../../rules/testing/stack.js";
 import { updateRefusals } from "../../rules/updates.js";
 import { channelRecord } from "./history/records.js";
 import { databaseChanges, databaseJoins } from "./state-database.js";

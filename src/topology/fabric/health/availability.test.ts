@@ -1,6 +1,7 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { storedAction, storedStatus } from "../../../state/testing.js";
+import { storedAction, storedStatus } from "../../../../test/support/state/stored.js";
+import { fabricPlanOf, referenceStack } from "../../../../test/support/topology/stack.js";
 import { summaryText } from "../../changes/summary/text.js";
 import { channelsOf } from "../../health/availability/channels.js";
 import {
@@ -12,7 +13,6 @@ import {
 import { neighboursOf } from "../../health/availability/paths.js";
 import type { Channel } from "../../plan/model/channel.js";
 import { runRules } from "../../rules/rule.js";
-import { fabricPlanOf, referenceStack } from "../../testing/stack.js";
 import { unpublishedIn } from "../changes/pki/publication.js";
 import { spareOrganization } from "../plan/chaincode/release.js";
 import type { Partner } from "../plan/types.js";

@@ -1,11 +1,11 @@
 import { generateKeyPairSync } from "node:crypto";
 import { expect, test } from "vitest";
+import { asPartner, bundleText, invitationText } from "../../../../test/support/protocols/blocks/bundles.js";
+import { organization, raftChannel } from "../../../../test/support/protocols/blocks/network.js";
 import { InvalidFileError, requireUnexpired } from "../../../protocols/exchange.js";
 import { channelRoot, type Genesis } from "../../../protocols/fabric/blocks/index.js";
 import { mspConfig } from "../../../protocols/fabric/blocks/msp.js";
 import { irremovableOwners } from "../../../protocols/fabric/blocks/partners.js";
-import { asPartner, bundleText, invitationText } from "../../../protocols/fabric/blocks/testing/bundles.js";
-import { organization, raftChannel } from "../../../protocols/fabric/blocks/testing/network.js";
 import { readBundle, readInvitation } from "./bundle.js";
 
 const org5 = organization("Org5MSP");

@@ -1,12 +1,12 @@
 import { describe, expect, test } from "vitest";
+import type { StoredResource } from "../../../../test/support/state/stored.js";
+import { storedAction, storedRecord, storedStatus } from "../../../../test/support/state/stored.js";
+import { stackWith } from "../../../../test/support/topology/rules/stack.js";
 import { loadStack } from "../../../config/load.js";
-import type { StoredResource } from "../../../state/testing.js";
-import { storedAction, storedRecord, storedStatus } from "../../../state/testing.js";
 import { deployedIdentities, networkHistory, plannedIdentities } from "../../changes/deployed.js";
 import { identityChanges } from "../../changes/identities.js";
 import { containerSpecV1 } from "../../plan/container-spec.js";
 import { checkStack } from "../../rules/check.js";
-import { stackWith } from "../../rules/testing/stack.js";
 import { endpointChanges, nextEndpointRecord, unappliedNames } from "../changes/history/endpoint-history.js";
 import { endpointText, listedEndpoints } from "./endpoints.js";
 import { hasFabric } from "./types.js";

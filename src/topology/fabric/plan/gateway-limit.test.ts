@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { settingsWith } from "../../../../test/support/topology/rules/stack.js";
 import { planNetwork } from "../../plan/plan.js";
-import { settingsWith } from "../../rules/testing/stack.js";
 
 const variable = "CORE_PEER_LIMITS_CONCURRENCY_GATEWAYSERVICE";
 const peer = "peer0.org1.example.com";

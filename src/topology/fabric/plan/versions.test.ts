@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { settingsWith } from "../../../../test/support/topology/rules/stack.js";
 import { planNetwork } from "../../plan/plan.js";
-import { settingsWith } from "../../rules/testing/stack.js";
 
 test.each([
   { version: "2.5", bootstrap: "none", gossip: undefined },

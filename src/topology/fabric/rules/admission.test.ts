@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
+import { storedRecord, storedStatus } from "../../../../test/support/state/stored.js";
+import { settingsWith } from "../../../../test/support/topology/rules/stack.js";
 import { defaultPolicy, desiredDefinition } from "../../../protocols/fabric/definition.js";
 import { recordName } from "../../../state/records.js";
-import { storedRecord, storedStatus } from "../../../state/testing.js";
 import type { Plan } from "../../plan/model/plan.js";
 import { runRules } from "../../rules/rule.js";
-import { settingsWith } from "../../rules/testing/stack.js";
 import { updateRules } from "../../rules/updates.js";
 import { chaincodeRecord, channelRecord } from "../changes/history/records.js";
 

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
+import { raftChannel } from "../../../../test/support/protocols/blocks/network.js";
+import { fabricWith, pathsOf } from "../../../../test/support/topology/rules/stack.js";
 import { blockLimitRefusal } from "../../../protocols/fabric/blocks/batch.js";
 import { channelRoot } from "../../../protocols/fabric/blocks/channel-groups.js";
-import { raftChannel } from "../../../protocols/fabric/blocks/testing/network.js";
-import { fabricWith, pathsOf } from "../../rules/testing/stack.js";
 import { batchPreferred, batchSizes } from "./batch.js";
 
 test.each([

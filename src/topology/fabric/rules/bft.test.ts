@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
+import { storedResource, storedStatus } from "../../../../test/support/state/stored.js";
+import { settingsWith } from "../../../../test/support/topology/rules/stack.js";
 import { settingsOutput, settingsType } from "../../../state/settings.js";
-import { storedResource, storedStatus } from "../../../state/testing.js";
 import { planNetwork } from "../../plan/plan.js";
-import { settingsWith } from "../../rules/testing/stack.js";
 import { updateRefusals } from "../../rules/updates.js";
 import { bftFindings } from "./bft.js";
 import type { FabricStack } from "./stack.js";

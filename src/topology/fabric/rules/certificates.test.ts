@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
+import { fabricWith, pathsOf, settingsWith } from "../../../../test/support/topology/rules/stack.js";
 import { certificateDrift } from "../../health/drift/certificates.js";
 import { leafLifetime } from "../../networks.js";
 import { planNetwork } from "../../plan/plan.js";
-import { fabricWith, pathsOf, settingsWith } from "../../rules/testing/stack.js";
 import { certificateLifetime, revokedOrganization } from "./certificates.js";
 
 const stack = (changes: Record<string, unknown>) => ({

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { fabricWith, pathsOf } from "../../rules/testing/stack.js";
+import { fabricWith, pathsOf } from "../../../../test/support/topology/rules/stack.js";
 import { chaincodeIndex } from "./chaincodes.js";
 
 describe("chaincode index", () => {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { fabricWith, pathsOf } from "../../rules/testing/stack.js";
+import { fabricWith, pathsOf } from "../../../../test/support/topology/rules/stack.js";
 import { channelName, channelOrganizations, channelPeers } from "./channel-organizations.js";
 
 test.each([

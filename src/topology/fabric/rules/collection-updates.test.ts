@@ -3,16 +3,21 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { parse } from "yaml";
+import {
+  storedJournal,
+  storedRecord,
+  storedResource,
+  storedStatus,
+} from "../../../../test/support/state/stored.js";
+import { stackWith } from "../../../../test/support/topology/rules/stack.js";
 import type { CollectionSettings } from "../../../config/fabric/schema.js";
 import { loadStack } from "../../../config/load.js";
 import { desiredDefinition, normalCollection } from "../../../protocols/fabric/definition.js";
 import { recordName } from "../../../state/records.js";
 import type { State } from "../../../state/resources.js";
 import { settingsOutput, settingsType } from "../../../state/settings.js";
-import { storedJournal, storedRecord, storedResource, storedStatus } from "../../../state/testing.js";
 import { networkHistory } from "../../changes/deployed.js";
 import { planNetwork } from "../../plan/plan.js";
-import { stackWith } from "../../rules/testing/stack.js";
 import { updateRefusals } from "../../rules/updates.js";
 import { chaincodeRecord } from "../changes/history/records.js";
 

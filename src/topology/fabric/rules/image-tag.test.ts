@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import { referenceStack } from "../../../../test/support/topology/stack.js";
 import { loadStack } from "../../../config/load.js";
 import { newImageRefusals } from "../../rules/index.js";
-import { referenceStack } from "../../testing/stack.js";
 
 function refusalsOf(image: string, reference: string, deployed: Record<string, string> = {}) {
   const raw = referenceStack();

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { pathsOf, settingsWith } from "../../rules/testing/stack.js";
+import { pathsOf, settingsWith } from "../../../../test/support/topology/rules/stack.js";
 import { imageVersion } from "./image-version.js";
 import type { FabricStack } from "./stack.js";
 

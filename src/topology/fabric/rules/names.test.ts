@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
+import { planWith } from "../../../../test/support/topology/rules/plan.js";
+import { fabricWith, pathsOf, settingsWith } from "../../../../test/support/topology/rules/stack.js";
 import { planNetwork } from "../../plan/plan.js";
 import { runRules } from "../../rules/rule.js";
-import { planWith } from "../../rules/testing/plan.js";
-import { fabricWith, pathsOf, settingsWith } from "../../rules/testing/stack.js";
 import { hasFabric } from "../plan/types.js";
 import {
   certificateName,

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
+import { referenceStack, settingsOf } from "../../../../test/support/topology/stack.js";
 import { emptyStatus } from "../../../state/status.js";
 import { planNetwork } from "../../plan/plan.js";
 import { updateRefusals } from "../../rules/updates.js";
-import { referenceStack, settingsOf } from "../../testing/stack.js";
 
 test.each([
   { name: "CORE_PEER_GATEWAY_ENABLED", value: "false", isRefused: true },

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
+import { planWith } from "../../../../test/support/topology/rules/plan.js";
+import { fabricWith, pathsOf, settingsWith } from "../../../../test/support/topology/rules/stack.js";
 import { runRules } from "../../rules/rule.js";
-import { planWith } from "../../rules/testing/plan.js";
-import { fabricWith, pathsOf, settingsWith } from "../../rules/testing/stack.js";
 import { bftQuorum, consensusVersion, consenterSurplus, ordererCount, ordererNames } from "./orderers.js";
 import type { FabricStack } from "./stack.js";
 

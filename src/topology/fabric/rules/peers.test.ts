@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
+import { fabricWith, pathsOf, settingsWith } from "../../../../test/support/topology/rules/stack.js";
 import { planNetwork } from "../../plan/plan.js";
-import { fabricWith, pathsOf, settingsWith } from "../../rules/testing/stack.js";
 import { anchorMissing, anchorUnknown, organizationPeers, stateDatabaseMixed } from "./peers.js";
 
 describe("organization peers", () => {

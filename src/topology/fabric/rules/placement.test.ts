@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { pathsOf, settingsWith } from "../../rules/testing/stack.js";
+import { pathsOf, settingsWith } from "../../../../test/support/topology/rules/stack.js";
 import { explicitPortRequired, sharedServer } from "./placement.js";
 import type { FabricStack } from "./stack.js";
 

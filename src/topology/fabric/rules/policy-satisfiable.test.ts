@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { fabricWith, pathsOf } from "../../../../test/support/topology/rules/stack.js";
 import { runRules } from "../../rules/rule.js";
-import { fabricWith, pathsOf } from "../../rules/testing/stack.js";
 import { policySatisfiable } from "./policy-satisfiable.js";
 
 const twice = "AND('Org1MSP.peer','Org1MSP.peer')";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { settingsWith } from "../../rules/testing/stack.js";
+import { settingsWith } from "../../../../test/support/topology/rules/stack.js";
 import { raftFindings } from "./raft.js";
 import type { FabricStack } from "./stack.js";
 

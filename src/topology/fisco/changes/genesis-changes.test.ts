@@ -1,5 +1,11 @@
 import { describe, expect, test } from "vitest";
-import { type FiscoInput, fourNodes, genesisRecordOf, planOf, settingsOf } from "../testing/chain.js";
+import {
+  type FiscoInput,
+  fourNodes,
+  genesisRecordOf,
+  planOf,
+  settingsOf,
+} from "../../../../test/support/topology/fisco/chain.js";
 import { compareFiscoGenesis } from "./genesis-changes.js";
 import { desiredFiscoGenesis } from "./genesis-record.js";
 

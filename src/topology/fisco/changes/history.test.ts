@@ -1,16 +1,21 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { StoredResource } from "../../../state/testing.js";
+import type { StoredResource } from "../../../../test/support/state/stored.js";
 import {
   storedAction,
   storedCommand,
   storedJournal,
   storedResource,
   storedStatus,
-} from "../../../state/testing.js";
+} from "../../../../test/support/state/stored.js";
+import {
+  type FiscoInput,
+  genesisRecordOf,
+  serversOf,
+  settingsOf,
+} from "../../../../test/support/topology/fisco/chain.js";
 import { planNetwork } from "../../plan/plan.js";
 import type { ChainRecord } from "../state.js";
-import { type FiscoInput, genesisRecordOf, serversOf, settingsOf } from "../testing/chain.js";
 import { movingNodes, nextRecord, rekeyedNodes, withHistory, withRetired } from "./history.js";
 import { unsupportedChanges } from "./refusals.js";
 

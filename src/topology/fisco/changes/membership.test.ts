@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { chainOf, desiredOf } from "../testing/health.js";
+import { chainOf, desiredOf } from "../../../../test/support/topology/fisco/health.js";
 import { changeText, planChanges, quorumObstacle } from "./membership.js";
 
 /** Plans and simulates the changes between two chains. Nodes with the fault `x` in `from` are inactive. */

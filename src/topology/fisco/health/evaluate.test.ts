@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
+import { desiredOf, observedChain } from "../../../../test/support/topology/fisco/health.js";
 import { type FiscoNodeState, progressWindowSeconds } from "../../../protocols/fisco/readings.js";
-import { desiredOf, observedChain } from "../testing/health.js";
 import { type ChainHealth, evaluateChain } from "./evaluate.js";
 import type { SealerHealth, SealerResponse } from "./quorum/consensus.js";
 import { sealerRules } from "./quorum/sealer.js";

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
+import { fourNodes, planOf, settingsOf } from "../../../../test/support/topology/fisco/chain.js";
+import { desiredOf, observedChain } from "../../../../test/support/topology/fisco/health.js";
 import type { FiscoNodeState } from "../../../protocols/fisco/readings.js";
-import { fourNodes, planOf, settingsOf } from "../testing/chain.js";
-import { desiredOf, observedChain } from "../testing/health.js";
 import { evaluateChain } from "./evaluate.js";
 import type { SealerResponse } from "./quorum/consensus.js";
 import { sealerRules } from "./quorum/sealer.js";

@@ -2,13 +2,18 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { type FiscoInput, genesisRecordOf, planOf, settingsOf } from "../testing/chain.js";
+import {
+  type FiscoInput,
+  genesisRecordOf,
+  planOf,
+  settingsOf,
+} from "../../../../test/support/topology/fisco/chain.js";
 import { genesisFile } from "./material.js";
 
 type Files = Record<string, Record<string, object>>;
 
 const upstream: Record<string, Files> = parse(
-  readFileSync(join(import.meta.dirname, "../testing/build-chain.yaml"), "utf8"),
+  readFileSync(join(import.meta.dirname, "../../../../test/support/topology/fisco/build-chain.yaml"), "utf8"),
   { schema: "failsafe" },
 );
 

@@ -1,5 +1,11 @@
 import { expect, test } from "vitest";
-import { fourNodes, genesisRecordOf, keySources, planOf, settingsOf } from "../testing/chain.js";
+import {
+  fourNodes,
+  genesisRecordOf,
+  keySources,
+  planOf,
+  settingsOf,
+} from "../../../../test/support/topology/fisco/chain.js";
 import { certificateId } from "./certificates/planned.js";
 import { genesisFile, genesisSealers } from "./material.js";
 

@@ -1,6 +1,5 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { PlannedService } from "../../plan/model/service.js";
 import {
   type FiscoInput,
   fourNodes,
@@ -9,7 +8,8 @@ import {
   settingsOf,
   sourcesOf,
   wefeChain,
-} from "../testing/chain.js";
+} from "../../../../test/support/topology/fisco/chain.js";
+import type { PlannedService } from "../../plan/model/service.js";
 
 const wefe = planOf(settingsOf(wefeChain));
 const four = planOf(settingsOf(fourNodes));

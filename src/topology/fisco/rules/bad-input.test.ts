@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
+import { serversOf } from "../../../../test/support/topology/fisco/chain.js";
 import { loadStack } from "../../../config/load.js";
 import { digestOf } from "../../plan/images/manifest.js";
 import { checkStack } from "../../rules/check.js";
-import { serversOf } from "../testing/chain.js";
 
 const image = (version: string) => `registry.bank.internal/fiscobcos:v${version}@${digestOf(version)}`;
 const observer = (server: string) => ({ server, role: "observer" });

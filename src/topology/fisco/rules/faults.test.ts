@@ -1,11 +1,11 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { serversOf } from "../../../../test/support/topology/fisco/chain.js";
+import { onServers, stackWith } from "../../../../test/support/topology/fisco/stack.js";
 import { faultTolerance } from "../../../protocols/fisco/fault-tolerance.js";
 import { runRules } from "../../rules/rule.js";
-import { serversOf } from "../testing/chain.js";
 import { enoughSealers, sealerSurplus } from "./index.js";
 import { serverFaults, singleServer, toleranceAccepted, zoneFaults } from "./spread.js";
-import { onServers, stackWith } from "./testing/stack.js";
 
 test.each([
   { sealers: 1, mayFail: 0, needed: 1 },

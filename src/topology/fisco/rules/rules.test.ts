@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest";
+import { serversOf } from "../../../../test/support/topology/fisco/chain.js";
+import { stackWith } from "../../../../test/support/topology/fisco/stack.js";
 import { repeated, runRules } from "../../rules/rule.js";
-import { serversOf } from "../testing/chain.js";
 import { agencyName, agencyNodes, consoleAgency, uniqueNodeNames } from "./agencies.js";
 import { fiscoStackRules, imageVersion, logLevel, portRange, uniqueNodePorts } from "./index.js";
 import { nodeConfigKeys } from "./node-config.js";
 import { missingFixes, releaseSettings, supportedFiscoVersion, untestedVersion } from "./release.js";
-import { stackWith } from "./testing/stack.js";
 
 test("a fault-tolerant chain on separate servers has no findings", () => {
   expect(runRules(fiscoStackRules, stackWith())).toEqual([]);

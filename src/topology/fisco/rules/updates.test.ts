@@ -1,10 +1,15 @@
 import { expect, test } from "vitest";
-import { type StoredResource, storedAction, storedStatus } from "../../../state/testing.js";
+import { type StoredResource, storedAction, storedStatus } from "../../../../test/support/state/stored.js";
+import {
+  type FiscoInput,
+  fourNodes,
+  genesisRecordOf,
+  settingsOf,
+} from "../../../../test/support/topology/fisco/chain.js";
 import { planNetwork } from "../../plan/plan.js";
 import { updateRefusals } from "../../rules/updates.js";
 import { hasCommittee } from "../changes/committee.js";
 import { unsupportedChanges } from "../changes/refusals.js";
-import { type FiscoInput, fourNodes, genesisRecordOf, settingsOf } from "../testing/chain.js";
 
 type Input = Partial<FiscoInput>;
 

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
+import { ensemble, ledgers, quorumOf } from "../../../../test/support/topology/quorums.js";
 import { isUp } from "./health.js";
 import { restartOrder } from "./restart-order.js";
 import { mayRollOut } from "./rollout.js";
 import type { Health, MemberProbeResult } from "./rules.js";
-import { ensemble, ledgers, quorumOf } from "./testing.js";
 
 const date = "2027-01-01T00:00:00.000Z";
 

@@ -1,10 +1,17 @@
 import { describe, expect, test } from "vitest";
+import {
+  brokers,
+  ensemble,
+  gossiping,
+  ledgers,
+  quorumOf,
+  sealers,
+} from "../../../../test/support/topology/quorums.js";
 import type { KafkaResponse } from "../../fabric/health/quorums/brokers.js";
 import { heightsOfOthers } from "./heights.js";
 import { notInSync, plannedAfter, rolloutBlockers, unmetQuorumConditions } from "./in-sync.js";
 import { rolloutOrder } from "./rollout.js";
 import type { Health, UnmetCondition } from "./rules.js";
-import { brokers, ensemble, gossiping, ledgers, quorumOf, sealers } from "./testing.js";
 
 /** Returns the unmet conditions after updating one of three members in the planned order. */
 function blockersAfter(member: string, now: string): readonly UnmetCondition[] {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
+import { brokers, ensemble, ledgers, quorumOf, sealers } from "../../../../test/support/topology/quorums.js";
 import { lossOfStopping, mayRestart, obstaclesToStopping, unavoidableOutage } from "./may-restart.js";
 import type { Health } from "./rules.js";
-import { brokers, ensemble, ledgers, quorumOf, sealers } from "./testing.js";
 
 /** Returns `ok`, `ok, interrupted` or the refusal. Members are restarted in the given order. */
 function verdict(size: number, health: Health, changing: string, minInSync?: number): string {

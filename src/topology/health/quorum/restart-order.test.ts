@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
+import { brokers, ensemble, ledgers, quorumOf } from "../../../../test/support/topology/quorums.js";
 import { restartOrder } from "./restart-order.js";
 import type { Health } from "./rules.js";
-import { brokers, ensemble, ledgers, quorumOf } from "./testing.js";
 
 function order(size: number, health: Health, chosen: string): string {
   return restartOrder(quorumOf(size), health, [...chosen])

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
+import { brokers, quorumOf } from "../../../../test/support/topology/quorums.js";
 import { type PeerResponse, peerRules } from "../../fabric/health/quorums/ledgers.js";
 import { inRolloutOrder, mayRollOut, rolloutOrder } from "./rollout.js";
 import type { Health } from "./rules.js";
-import { brokers, quorumOf } from "./testing.js";
 
 const members = [{ name: "peer0" }, { name: "peer1" }];
 

@@ -1,11 +1,17 @@
 import { expect, test } from "vitest";
+import {
+  container,
+  healthyObservation,
+  observedServer,
+  plan,
+  withServer,
+} from "../../../../test/support/topology/observations.js";
+import { fabricPlanOf, referenceStack } from "../../../../test/support/topology/stack.js";
 import type { ObservedContainer } from "../../../runtime/docker/container-state.js";
 import { alertRules, alertSubjectOf } from "../../plan/monitoring/alerts.js";
-import { fabricPlanOf, referenceStack } from "../../testing/stack.js";
 import { actionFor, commonAlarms } from "./alarms.js";
 import { machinesAtRisk, statusOf } from "./evaluate.js";
 import type { ObservedServer } from "./observed.js";
-import { container, healthyObservation, observedServer, plan, withServer } from "./testing.js";
 
 const broker = (state: Partial<ObservedContainer>) => ({ containers: [container("dev-kafka2", state)] });
 

@@ -1,11 +1,4 @@
 import { describe, expect, test } from "vitest";
-import { type PeerResponse, peerRules } from "../../fabric/health/quorums/ledgers.js";
-import { planNetwork } from "../../plan/plan.js";
-import { referenceStack, settingsOf } from "../../testing/stack.js";
-import type { Health, Heights } from "../quorum/rules.js";
-import { brokers, ensemble } from "../quorum/testing.js";
-import { statusOf } from "./evaluate.js";
-import type { Observation, ObservedQuorum } from "./observed.js";
 import {
   container,
   findings,
@@ -15,7 +8,14 @@ import {
   plan,
   quorum,
   withServer,
-} from "./testing.js";
+} from "../../../../test/support/topology/observations.js";
+import { brokers, ensemble } from "../../../../test/support/topology/quorums.js";
+import { referenceStack, settingsOf } from "../../../../test/support/topology/stack.js";
+import { type PeerResponse, peerRules } from "../../fabric/health/quorums/ledgers.js";
+import { planNetwork } from "../../plan/plan.js";
+import type { Health, Heights } from "../quorum/rules.js";
+import { statusOf } from "./evaluate.js";
+import type { Observation, ObservedQuorum } from "./observed.js";
 
 test("a network without problems is healthy", () => {
   const report = statusOf(plan, plan.services, healthyObservation());

@@ -1,9 +1,15 @@
 import { describe, expect, test } from "vitest";
-import { journalWith } from "../../../state/testing.js";
-import { ensemble } from "../quorum/testing.js";
+import { journalWith } from "../../../../test/support/state/stored.js";
+import {
+  findings,
+  healthyObservation,
+  healthyServers,
+  plan,
+  quorum,
+} from "../../../../test/support/topology/observations.js";
+import { ensemble } from "../../../../test/support/topology/quorums.js";
 import { statusOf } from "./evaluate.js";
 import type { ObservedQuorum } from "./observed.js";
-import { findings, healthyObservation, healthyServers, plan, quorum } from "./testing.js";
 
 describe("a hibernated network", () => {
   const sleep = { since: "2026-01-02T03:04:05.000Z", by: "anna@desk" };

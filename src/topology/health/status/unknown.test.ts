@@ -1,4 +1,6 @@
 import { expect, test } from "vitest";
+import { healthyObservation, plan, quorum } from "../../../../test/support/topology/observations.js";
+import { ensemble, running, sealers } from "../../../../test/support/topology/quorums.js";
 import { bftRules } from "../../fabric/health/quorums/bft.js";
 import { brokerRules } from "../../fabric/health/quorums/brokers.js";
 import { ordererRules } from "../../fabric/health/quorums/ledgers.js";
@@ -6,9 +8,7 @@ import { raftRules } from "../../fabric/health/quorums/raft.js";
 import { zookeeperRules } from "../../fabric/health/quorums/zookeeper.js";
 import { sealerRules } from "../../fisco/health/quorum/sealer.js";
 import type { QuorumRules } from "../quorum/rules.js";
-import { ensemble, running, sealers } from "../quorum/testing.js";
 import { statusOf, toleranceFindings } from "./evaluate.js";
-import { healthyObservation, plan, quorum } from "./testing.js";
 
 test.each<QuorumRules>([raftRules, bftRules, ordererRules, brokerRules, zookeeperRules, sealerRules])(
   "an unobserved $kind quorum is unknown, and gets no destructive remedy",

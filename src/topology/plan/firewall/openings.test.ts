@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { planWithoutFabric } from "../../testing/bridged.js";
-import { referenceStack, settingsOf } from "../../testing/stack.js";
-import { planOf, wefeStack } from "../../wefe/testing/stack.js";
+import { planWithoutFabric } from "../../../../test/support/topology/bridged.js";
+import { referenceStack, settingsOf } from "../../../../test/support/topology/stack.js";
+import { planOf, wefeStack } from "../../../../test/support/topology/wefe/stack.js";
 import { planNetwork } from "../plan.js";
 import { type ExternalSources, firewallsOf } from "./openings.js";
 

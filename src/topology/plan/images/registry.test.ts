@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { referenceStack } from "../../../../test/support/topology/stack.js";
 import { stackSchema } from "../../../config/schema.js";
-import { referenceStack } from "../../testing/stack.js";
 import { planNetwork } from "../plan.js";
 import { registryAddress } from "./registry.js";
 

@@ -1,14 +1,14 @@
 import { expect, test } from "vitest";
+import { storedResource, storedStatus } from "../../../../test/support/state/stored.js";
+import { wefeChain } from "../../../../test/support/topology/fisco/chain.js";
+import { settingsWith, stackWith } from "../../../../test/support/topology/rules/stack.js";
+import { settingsOf, wefeStack } from "../../../../test/support/topology/wefe/stack.js";
 import type { LockedImage } from "../../../config/image-lock.js";
 import { loadStack } from "../../../config/load.js";
 import { settingsOutput, settingsType } from "../../../state/settings.js";
-import { storedResource, storedStatus } from "../../../state/testing.js";
-import { wefeChain } from "../../fisco/testing/chain.js";
 import { checkStack } from "../../rules/check.js";
 import { lockFindings } from "../../rules/images.js";
-import { settingsWith, stackWith } from "../../rules/testing/stack.js";
 import { updateRefusals } from "../../rules/updates.js";
-import { settingsOf, wefeStack } from "../../wefe/testing/stack.js";
 import { digestOf } from "./manifest.js";
 import { withoutLockedTags, withResolvedImages } from "./sources.js";
 

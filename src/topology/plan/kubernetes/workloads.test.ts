@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
+import { clusterPlan, images } from "../../../../test/support/topology/cluster.js";
 import { usesOperationsTls } from "../../../runtime/kubernetes/operations-port.js";
 import { helperMetadata } from "../../../runtime/kubernetes/pods.js";
 import { addressesOf } from "../placement/addresses.js";
@@ -11,7 +12,6 @@ import { podName } from "../placement/kubernetes.js";
 import { changedPaths } from "./as-applied.js";
 import { podOf, podsOf, volumeMiB } from "./pods.js";
 import { cpuQuantity, readQuantity, sizeQuantity } from "./quantity.js";
-import { clusterPlan, images } from "./testing.js";
 import { exposureOf, policySpec } from "./traffic.js";
 import { budgetSpec, deploymentSpec, podSpec } from "./workloads.js";
 

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { parse } from "yaml";
+import { pathsOf } from "../../../../test/support/topology/rules/stack.js";
 import { monitoring, thresholds } from "../../../config/monitoring-schema.js";
 import { monitoringSettings, thresholdOrder } from "../../rules/monitoring.js";
-import { pathsOf } from "../../rules/testing/stack.js";
 import { alertmanagerProblems, withAlertmanagerDefaults } from "./alertmanager.js";
 
 const route = "route: {receiver: a}\n";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { fabricPlanOf, referenceStack } from "../../../../test/support/topology/stack.js";
 import type { StackInput } from "../../../config/schema.js";
-import { fabricPlanOf, referenceStack } from "../../testing/stack.js";
 import { podsOf } from "../kubernetes/pods.js";
 import { policySpec } from "../kubernetes/traffic.js";
 import { podSpec } from "../kubernetes/workloads.js";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { bigServer, settingsWith } from "../../../../test/support/topology/rules/stack.js";
 import { loadStack } from "../../../config/load.js";
-import { bigServer, settingsWith } from "../../rules/testing/stack.js";
 import { sshTarget } from "../plan.js";
 
 const bastion = { host: "bastion.example.com", hostKey: bigServer("198.51.100.1").hostKey };

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
+import { stackWith } from "../../../../test/support/topology/rules/stack.js";
+import { fixturePackage, wefeStack } from "../../../../test/support/topology/wefe/stack.js";
 import { loadStack } from "../../../config/load.js";
 import { checkStack } from "../../rules/check.js";
-import { stackWith } from "../../rules/testing/stack.js";
-import { fixturePackage, wefeStack } from "../../wefe/testing/stack.js";
 import { externalEndpoint } from "./addresses.js";
 
 const packages = { wefe: await fixturePackage() };

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
+import { packageOf } from "../../../../test/support/topology/wefe/package.js";
+import { planOf, wefeStack } from "../../../../test/support/topology/wefe/stack.js";
 import { readComposePackage } from "../../../artifacts/wefe/compose/package.js";
 import { layoutFindings } from "../../../artifacts/wefe/vendor-package.js";
-import { packageOf } from "../plan/package/testing/package.js";
 import type { VendorService } from "../plan/package/types.js";
 import { wefeServices } from "../plan/services.js";
 import { matchServices } from "../plan/sides.js";
-import { planOf, wefeStack } from "../testing/stack.js";
 import { dataFindings, packageChanges } from "./data.js";
 
 function findingsOf(service: string, volumes: readonly string[]) {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
+import { packageOf } from "../../../../test/support/topology/wefe/package.js";
 import { findContracts, importsOf } from "./contract-files.js";
-import { packageOf } from "./package/testing/package.js";
 
 const console = "fisco/console/contracts/solidity";
 const sync = "wefe-blockchain-data-sync/solidity/source";

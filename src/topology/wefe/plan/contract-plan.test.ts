@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
+import { planOf, wefeStack } from "../../../../test/support/topology/wefe/stack.js";
 import type { Plan } from "../../plan/model/plan.js";
-import { planOf, wefeStack } from "../testing/stack.js";
 
 describe("sources of the contracts that the union's services look up", () => {
   const solidity = "/console/contracts/solidity";

@@ -1,6 +1,7 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { serversOf } from "../../fisco/testing/chain.js";
+import { serversOf } from "../../../../test/support/topology/fisco/chain.js";
+import { planOf, type WefeInput, wefeStack } from "../../../../test/support/topology/wefe/stack.js";
 import type { Plan } from "../../plan/model/plan.js";
 import type { PlannedService } from "../../plan/model/service.js";
 import { bridgeSubnet } from "../../rules/addresses.js";
@@ -8,7 +9,6 @@ import { dataVolume } from "../../rules/data-volume.js";
 import { portExposure, portTwice } from "../../rules/ports.js";
 import { runRules } from "../../rules/rule.js";
 import { serverFits } from "../../rules/servers.js";
-import { planOf, type WefeInput, wefeStack } from "../testing/stack.js";
 import { contractsAction } from "./contracts.js";
 import { wefeHostNames } from "./services.js";
 

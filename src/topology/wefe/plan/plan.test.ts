@@ -1,5 +1,12 @@
 import { describe, expect, test } from "vitest";
-import { serversOf, wefeChain } from "../../fisco/testing/chain.js";
+import { serversOf, wefeChain } from "../../../../test/support/topology/fisco/chain.js";
+import {
+  archivesOf,
+  type fixturePackage,
+  planOf,
+  settingsOf,
+  wefeStack,
+} from "../../../../test/support/topology/wefe/stack.js";
 import { firewallsOf } from "../../plan/firewall/openings.js";
 import { flowsOutput } from "../../plan/flows.js";
 import type { Plan } from "../../plan/model/plan.js";
@@ -9,7 +16,6 @@ import { dataVolume } from "../../rules/data-volume.js";
 import { portExposure, portTwice } from "../../rules/ports.js";
 import { runRules } from "../../rules/rule.js";
 import { serverFits } from "../../rules/servers.js";
-import { archivesOf, type fixturePackage, planOf, settingsOf, wefeStack } from "../testing/stack.js";
 import { contractsAction } from "./contracts.js";
 
 const serviceOf = ({ services }: Plan, name: string) => {

@@ -1,9 +1,15 @@
 import { describe, expect, test } from "vitest";
-import { serversOf } from "../../fisco/testing/chain.js";
+import { serversOf } from "../../../../test/support/topology/fisco/chain.js";
+import {
+  fixturePackage,
+  planOf,
+  settingsOf,
+  type WefeInput,
+  wefeStack,
+} from "../../../../test/support/topology/wefe/stack.js";
 import { firewallsOf } from "../../plan/firewall/openings.js";
 import type { Plan } from "../../plan/model/plan.js";
 import { planStack } from "../../plan/plan.js";
-import { fixturePackage, planOf, settingsOf, type WefeInput, wefeStack } from "../testing/stack.js";
 import type { VendorService } from "./package/types.js";
 import type { VendorPackage } from "./types.js";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { planOf, wefeStack } from "../../../../test/support/topology/wefe/stack.js";
 import { explainExitLog } from "../../networks.js";
-import { planOf, wefeStack } from "../testing/stack.js";
 
 test.each([
   { existing: {} },

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { planOf, type WefeInput, wefeStack } from "../testing/stack.js";
+import { planOf, type WefeInput, wefeStack } from "../../../../test/support/topology/wefe/stack.js";
 
 const member = (more: Partial<NonNullable<WefeInput["members"]>[string]> = {}) =>
   wefeStack({ members: { alpha: { server: "m1", rootOrganization: "天冕", ...more } } });

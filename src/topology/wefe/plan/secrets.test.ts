@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
+import { bridgedService } from "../../../../test/support/topology/bridged.js";
+import { fixturePackage } from "../../../../test/support/topology/wefe/stack.js";
 import type { PlannedService } from "../../plan/model/service.js";
-import { bridgedService } from "../../testing/bridged.js";
-import { fixturePackage } from "../testing/stack.js";
 import {
   hideInChange,
   hideInPlacement,

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { packageOf } from "./package/testing/package.js";
+import { packageOf } from "../../../../test/support/topology/wefe/package.js";
 import { wefeServices } from "./services.js";
 import { overlayService, wefeSettingsFiles } from "./settings.js";
 

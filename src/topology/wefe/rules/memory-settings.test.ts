@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
+import { serversOf } from "../../../../test/support/topology/fisco/chain.js";
+import { planOf, wefeStack } from "../../../../test/support/topology/wefe/stack.js";
 import type { StackInput } from "../../../config/schema.js";
-import { serversOf } from "../../fisco/testing/chain.js";
 import { runRules } from "../../rules/rule.js";
 import { serverFits } from "../../rules/servers.js";
-import { planOf, wefeStack } from "../testing/stack.js";
 import { memoryFits, memorySettingsIn } from "./memory-settings.js";
 
 test.each([

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import { planOf, wefeStack } from "../../../../test/support/topology/wefe/stack.js";
 import type { ContainerOptions } from "../../plan/model/service.js";
 import type { VendorService } from "../plan/package/types.js";
-import { planOf, wefeStack } from "../testing/stack.js";
 import { privilegeFindings } from "./privileges.js";
 
 const service = (options: ContainerOptions, kind: "bridge" | "host" = "bridge"): VendorService => ({

@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
+import { serversOf } from "../../../../test/support/topology/fisco/chain.js";
+import { settingsOf, type WefeInput, wefeStack } from "../../../../test/support/topology/wefe/stack.js";
 import type { StackInput } from "../../../config/schema.js";
-import { serversOf } from "../../fisco/testing/chain.js";
 import { type Rule, repeated, runRules } from "../../rules/rule.js";
 import { wefePlanRules } from "../plan/findings.js";
-import { settingsOf, type WefeInput, wefeStack } from "../testing/stack.js";
 import {
   armLevel,
   chainMissing,

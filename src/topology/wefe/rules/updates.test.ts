@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
+import { fixturePackage, settingsOf, wefeStack } from "../../../../test/support/topology/wefe/stack.js";
 import type { StackInput } from "../../../config/schema.js";
 import { emptyStatus, type Status, statusIn } from "../../../state/status.js";
 import { planStack } from "../../plan/plan.js";
 import { updateRefusals } from "../../rules/updates.js";
 import { wefeNetworkType } from "../network-type.js";
 import type { VendorPackage } from "../plan/types.js";
-import { fixturePackage, settingsOf, wefeStack } from "../testing/stack.js";
 
 const changed = { defaultPasswords: "changed" } as const;
 const unchanged = { defaultPasswords: "unchanged" } as const;

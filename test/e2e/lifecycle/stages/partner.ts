@@ -1,8 +1,8 @@
 import { firstDefinition } from "../../../../dev/lab/partners/owner.js";
-import { groupAt } from "../../../../src/protocols/fabric/blocks/testing/edits.js";
-import { obstruct } from "../../../../src/protocols/fabric/blocks/testing/hostile.js";
 import { ManualClient, memberIn } from "../../../faults/partners/manual-update.js";
 import { createOwner, inviteInsurer, mergedOperations } from "../../../faults/partners/steps.js";
+import { groupAt } from "../../../support/protocols/blocks/edits.js";
+import { obstruct } from "../../../support/protocols/blocks/hostile.js";
 import type { Stage } from "../stage.js";
 
 /**

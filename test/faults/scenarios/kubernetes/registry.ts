@@ -3,7 +3,7 @@ import { connect, createServer } from "node:net";
 import { pipeline } from "node:stream";
 import { runOnMachine } from "../../../../dev/lab/kubernetes/on-machine.js";
 import { status } from "../../../../dev/lab/kubernetes/status.js";
-import { startMirror } from "../../../../src/actions/images/testing/mirror.js";
+import { startMirror } from "../../../support/actions/images/mirror.js";
 import type { TestEnvironment } from "../../test-environment.js";
 import { ownAddress } from "../backup-steps.js";
 

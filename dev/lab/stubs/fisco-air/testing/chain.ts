@@ -10,7 +10,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { build } from "esbuild";
 import { z } from "zod";
 import { root } from "../../../../../src/runtime/checkout.js";
-import { freePorts } from "../../../../../src/runtime/testing/ports.js";
+import { freePorts } from "../../../../../test/support/runtime/ports.js";
 import { nodeBundle } from "../../../../tools/bundle.js";
 import { bytesOf, keccak } from "../../fisco/abi.js";
 import { accountOf } from "../../fisco/signature.js";

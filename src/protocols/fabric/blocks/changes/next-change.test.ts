@@ -1,9 +1,14 @@
 import { assert, expect, test } from "vitest";
+import {
+  bftChannel,
+  genesis,
+  organization,
+  raftChannel,
+} from "../../../../../test/support/protocols/blocks/network.js";
 import { type Managed, nextRevisions, updateScope } from "../../../../topology/fabric/changes/managed.js";
 import { channelRoot, type Genesis } from "../channel-groups.js";
 import { mergeMsp, mspConfig, mspSettings } from "../msp.js";
 import { consenterSetting, settingsOf } from "../settings.js";
-import { bftChannel, genesis, organization, raftChannel } from "../testing/network.js";
 import { organizationGroups, planChanges } from "./next-change.js";
 
 const nothing: Omit<Managed, "revisions"> = { organizations: [], consenters: [] };

@@ -1,6 +1,15 @@
 import { common } from "@hyperledger/fabric-protos";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
+import { asPartner } from "../../../../../test/support/protocols/blocks/bundles.js";
+import { type Edit, editMsp, groupAt } from "../../../../../test/support/protocols/blocks/edits.js";
+import { inMsp } from "../../../../../test/support/protocols/blocks/hostile.js";
+import {
+  bftChannel,
+  organization,
+  origin,
+  raftChannel,
+} from "../../../../../test/support/protocols/blocks/network.js";
 import { configEnvelope } from "../envelope.js";
 import { configValue } from "../group.js";
 import { channelRoot, configUpdate, planChanges, updateEnvelope } from "../index.js";
@@ -8,10 +17,6 @@ import { consenterCertificates } from "../membership.js";
 import { create } from "../message.js";
 import { alignedWith, consentersOfOrganization, removeOrganization } from "../partners.js";
 import { signatureEnvelope, signaturePolicy } from "../policy/policies.js";
-import { asPartner } from "../testing/bundles.js";
-import { type Edit, editMsp, groupAt } from "../testing/edits.js";
-import { inMsp } from "../testing/hostile.js";
-import { bftChannel, organization, origin, raftChannel } from "../testing/network.js";
 import { configDiff } from "./config-diff.js";
 import { proposalBytes, readProposal, reviewProposal, updateProposal } from "./proposal.js";
 

@@ -1,10 +1,10 @@
 import { common } from "@hyperledger/fabric-protos";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { computeUpdate } from "../../../../../test/support/protocols/blocks/fabric-tools.js";
+import { genesis, origin } from "../../../../../test/support/protocols/blocks/network.js";
 import { configOf } from "../block.js";
 import { genesisBlock } from "../index.js";
-import { computeUpdate } from "../testing/fabric-tools.js";
-import { genesis, origin } from "../testing/network.js";
 import { configUpdate } from "./update.js";
 
 /** The system channel of the tests: orderers, a consortium and two organisations in it. */

@@ -1,8 +1,8 @@
 import { common } from "@hyperledger/fabric-protos";
 import { expect, test } from "vitest";
+import { raftChannel } from "../../../../../test/support/protocols/blocks/network.js";
 import { channelRoot } from "../channel-groups.js";
 import { membershipIn } from "../membership.js";
-import { raftChannel } from "../testing/network.js";
 import { nextChange } from "./next-change.js";
 import { withoutOrderer } from "./without-orderer.js";
 

@@ -2,9 +2,9 @@ import { generateKeyPairSync, verify, X509Certificate } from "node:crypto";
 import { common, msp } from "@hyperledger/fabric-protos";
 import { describe, expect, test } from "vitest";
 import { issue } from "../../../../../dev/lab/stubs/testing/certificates.js";
-import { signedByPeer } from "../testing/fabric-tools.js";
-import { origin } from "../testing/network.js";
-import { signUpdate } from "../testing/signed.js";
+import { signedByPeer } from "../../../../../test/support/protocols/blocks/fabric-tools.js";
+import { origin } from "../../../../../test/support/protocols/blocks/network.js";
+import { signUpdate } from "../../../../../test/support/protocols/blocks/signed.js";
 import { type SigningIdentity, signedUpdate } from "./signature.js";
 
 const update = new common.ConfigUpdate();

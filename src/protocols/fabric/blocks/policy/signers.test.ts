@@ -1,10 +1,10 @@
 import { common } from "@hyperledger/fabric-protos";
 import { expect, test } from "vitest";
+import { channelConfig } from "../../../../../test/support/protocols/blocks/channel-block.js";
+import { genesis } from "../../../../../test/support/protocols/blocks/network.js";
 import { configUpdate } from "../changes/update.js";
 import { channelRoot } from "../channel-groups.js";
 import { configValue, group } from "../group.js";
-import { channelConfig } from "../testing/channel-block.js";
-import { genesis } from "../testing/network.js";
 import { implicitMeta } from "./policies.js";
 import { signersOf } from "./signers.js";
 

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
+import { raftChannel } from "../../../../../test/support/protocols/blocks/network.js";
 import {
   channelRoot,
   type Genesis,
   settingsOf,
   unknownCertificate,
 } from "../../../../protocols/fabric/blocks/index.js";
-import { raftChannel } from "../../../../protocols/fabric/blocks/testing/network.js";
 import { nextRevisions } from "../managed.js";
 import { previewUpdate } from "./channel-changes.js";
 import type { ChannelFacts } from "./records.js";

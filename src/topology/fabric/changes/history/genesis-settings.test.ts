@@ -1,6 +1,10 @@
 import { describe, expect, test } from "vitest";
+import {
+  fabricPlanOf,
+  type ReferenceStack,
+  referenceStack,
+} from "../../../../../test/support/topology/stack.js";
 import type { StackInput } from "../../../../config/schema.js";
-import { fabricPlanOf, type ReferenceStack, referenceStack } from "../../../testing/stack.js";
 import { genesisSettingsOf } from "./genesis-record.js";
 import { compareGenesisSettings } from "./genesis-settings.js";
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import { storedAction, storedRecord, storedStatus } from "../../../../../test/support/state/stored.js";
 import { stored, testCa } from "../../../../../test/support/test-ca.js";
-import { storedAction, storedRecord, storedStatus } from "../../../../state/testing.js";
-import { fabricPlanOf, referenceStack } from "../../../testing/stack.js";
+import { fabricPlanOf, referenceStack } from "../../../../../test/support/topology/stack.js";
 import {
   channelIdentityErrors,
   checkFormerChannels,

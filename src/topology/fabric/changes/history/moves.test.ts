@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { storedAction, storedStatus } from "../../../../state/testing.js";
+import { storedAction, storedStatus } from "../../../../../test/support/state/stored.js";
+import { referenceStack, settingsOf } from "../../../../../test/support/topology/stack.js";
 import { planNetwork } from "../../../plan/plan.js";
-import { referenceStack, settingsOf } from "../../../testing/stack.js";
 import { movingLedgers, unsupportedMoves } from "./moves.js";
 
 const plan = planNetwork(settingsOf(referenceStack()), { stack: "dev" });

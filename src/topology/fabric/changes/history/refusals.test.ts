@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { fabricPlanOf, referenceStack } from "../../../../../test/support/topology/stack.js";
 import { desiredDefinition } from "../../../../protocols/fabric/definition.js";
-import { fabricPlanOf, referenceStack } from "../../../testing/stack.js";
 import type { DeployedFabric } from "../../state/status.js";
 import { fabricRefusals, plannedFacts } from "./refusals.js";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { origin, raftChannel } from "../../../../../test/support/protocols/blocks/network.js";
 import { genesisBlock, readChannelConfig } from "../../../../protocols/fabric/blocks/index.js";
-import { origin, raftChannel } from "../../../../protocols/fabric/blocks/testing/network.js";
 import { bftMigrationBlockers } from "./bft-blockers.js";
 
 const orderers = ["10.0.1.31:7050", "10.0.1.32:7050", "10.0.1.41:7050"];

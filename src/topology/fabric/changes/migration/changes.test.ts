@@ -1,5 +1,6 @@
 import type { common } from "@hyperledger/fabric-protos";
 import { expect, test } from "vitest";
+import { bftChannel, genesis, raftChannel } from "../../../../../test/support/protocols/blocks/network.js";
 import {
   type ChannelChange,
   channelRoot,
@@ -7,7 +8,6 @@ import {
   nextChange,
   signersOf,
 } from "../../../../protocols/fabric/blocks/index.js";
-import { bftChannel, genesis, raftChannel } from "../../../../protocols/fabric/blocks/testing/network.js";
 import { observedConsensus, raftCertificates, stateChange, typeChange } from "./changes.js";
 
 const { consensus } = raftChannel.ordering;

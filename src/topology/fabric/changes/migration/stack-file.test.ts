@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { referenceStack } from "../../../../../test/support/topology/stack.js";
 import { ordering } from "../../../../config/fabric/ordering.js";
-import { referenceStack } from "../../../testing/stack.js";
 import { linesToChange, orderingAfter } from "./stack-file.js";
 
 test("a migrated Kafka ordering section is a valid Raft section with the same orderers", () => {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { fabricPlanOf, referenceStack } from "../../../testing/stack.js";
+import { fabricPlanOf, referenceStack } from "../../../../../test/support/topology/stack.js";
 import { genesisSettingsOf } from "../history/genesis-record.js";
 import { fabricGenesisSettings } from "../history/genesis-settings.js";
 import { kafkaToRaft, raftToBft } from "./transition.js";

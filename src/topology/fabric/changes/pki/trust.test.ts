@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
+import { raftChannel } from "../../../../../test/support/protocols/blocks/network.js";
+import { issueCrl } from "../../../../../test/support/protocols/blocks/signed.js";
 import { testCa } from "../../../../../test/support/test-ca.js";
 import { channelRoot } from "../../../../protocols/fabric/blocks/channel-groups.js";
 import { keyFingerprint } from "../../../../protocols/fabric/blocks/policy/identity.js";
-import { raftChannel } from "../../../../protocols/fabric/blocks/testing/network.js";
-import { issueCrl } from "../../../../protocols/fabric/blocks/testing/signed.js";
 import { notInForce, withRemovedNodes } from "./trust.js";
 
 const ca = await testCa();

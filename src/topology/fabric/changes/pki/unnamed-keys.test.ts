@@ -1,14 +1,14 @@
 import { createPublicKey } from "node:crypto";
 import { expect, test } from "vitest";
+import { storedRecord, storedResource, storedStatus } from "../../../../../test/support/state/stored.js";
 import { stored, testCa } from "../../../../../test/support/test-ca.js";
+import { settingsWith } from "../../../../../test/support/topology/rules/stack.js";
+import { fabricPlanOf, referenceStack } from "../../../../../test/support/topology/stack.js";
 import { revocation } from "../../../../config/fabric/certificates.js";
 import { summarize } from "../../../../protocols/formats/certificate-summary.js";
 import type { State } from "../../../../state/resources.js";
 import { settingsOutput, settingsType } from "../../../../state/settings.js";
-import { storedRecord, storedResource, storedStatus } from "../../../../state/testing.js";
-import { settingsWith } from "../../../rules/testing/stack.js";
 import { updateRefusals } from "../../../rules/updates.js";
-import { fabricPlanOf, referenceStack } from "../../../testing/stack.js";
 import { reconcileRevocations } from "./revocation.js";
 import { deliveredIn } from "./unnamed-keys.js";
 

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
-import { channelRoot, type Genesis, withoutOrderer } from "../../../../protocols/fabric/blocks/index.js";
-import { type Edit, editMsp, groupAt } from "../../../../protocols/fabric/blocks/testing/edits.js";
+import { type Edit, editMsp, groupAt } from "../../../../../test/support/protocols/blocks/edits.js";
 import {
   bftChannel,
   genesis,
   organization,
   raftChannel,
-} from "../../../../protocols/fabric/blocks/testing/network.js";
+} from "../../../../../test/support/protocols/blocks/network.js";
+import { channelRoot, type Genesis, withoutOrderer } from "../../../../protocols/fabric/blocks/index.js";
 import { configDrift } from "./configuration.js";
 
 const managed = { organizations: [], consenters: [] };

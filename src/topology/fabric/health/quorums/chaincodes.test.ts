@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { quorumOf, running } from "../../../../../test/support/topology/quorums.js";
 import { mayRestart, obstaclesToStopping } from "../../../health/quorum/may-restart.js";
-import { quorumOf, running } from "../../../health/quorum/testing.js";
 import type { PlannedService } from "../../../plan/model/service.js";
 import { type PeerResponse, peerRules } from "./ledgers.js";
 

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
+import { healthyObservation, plan } from "../../../../../test/support/topology/observations.js";
 import type { Health } from "../../../health/quorum/rules.js";
 import { toleranceFindings } from "../../../health/status/evaluate.js";
 import type { ObservedQuorum } from "../../../health/status/observed.js";
-import { healthyObservation, plan } from "../../../health/status/testing.js";
 import { type RaftResponse, raftRules } from "../quorums/raft.js";
 import { fabricStatus } from "./status.js";
 

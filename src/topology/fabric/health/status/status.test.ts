@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
-import { journalWith } from "../../../../state/testing.js";
+import { journalWith } from "../../../../../test/support/state/stored.js";
+import { healthyObservation, plan } from "../../../../../test/support/topology/observations.js";
+import { fabricPlanOf, referenceStack } from "../../../../../test/support/topology/stack.js";
 import type { Health } from "../../../health/quorum/rules.js";
 import { statusOf, toleranceFindings } from "../../../health/status/evaluate.js";
 import type { ObservedQuorum } from "../../../health/status/observed.js";
-import { healthyObservation, plan } from "../../../health/status/testing.js";
-import { fabricPlanOf, referenceStack } from "../../../testing/stack.js";
 import { type BftResponse, bftRules } from "../quorums/bft.js";
 import { ordererRules, peerRules } from "../quorums/ledgers.js";
 import { fabricStatus, migrationFindings } from "./status.js";

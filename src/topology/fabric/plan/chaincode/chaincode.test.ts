@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
-import { storedAction, storedStatus } from "../../../../state/testing.js";
+import { storedAction, storedStatus } from "../../../../../test/support/state/stored.js";
+import { settingsWith } from "../../../../../test/support/topology/rules/stack.js";
 import { needsOf } from "../../../plan/needs.js";
 import { planNetwork } from "../../../plan/plan.js";
-import { settingsWith } from "../../../rules/testing/stack.js";
 import { updateRefusals } from "../../../rules/updates.js";
 import { hasFabric } from "../types.js";
 import { replacedInPlace, uncheckedBuilds } from "./chaincode-port.js";

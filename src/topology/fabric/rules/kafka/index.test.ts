@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { fabricWith, pathsOf, settingsWith } from "../../../rules/testing/stack.js";
+import { fabricWith, pathsOf, settingsWith } from "../../../../../test/support/topology/rules/stack.js";
 import type { KafkaStack } from "../../plan/ordering/kafka/context.js";
 import type { FabricStack } from "../stack.js";
 import {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import { fabricWith, pathsOf, settingsWith } from "../../../../../test/support/topology/rules/stack.js";
 import { planNetwork } from "../../../plan/plan.js";
 import { runRules } from "../../../rules/rule.js";
-import { fabricWith, pathsOf, settingsWith } from "../../../rules/testing/stack.js";
 import { kafkaProperties } from "./kafka-properties.js";
 
 test.each([

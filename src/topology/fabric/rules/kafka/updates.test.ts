@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
+import { storedResource, storedStatus } from "../../../../../test/support/state/stored.js";
+import { settingsWith } from "../../../../../test/support/topology/rules/stack.js";
 import { settingsOutput, settingsType } from "../../../../state/settings.js";
 import { emptyStatus } from "../../../../state/status.js";
-import { storedResource, storedStatus } from "../../../../state/testing.js";
 import { planNetwork } from "../../../plan/plan.js";
-import { settingsWith } from "../../../rules/testing/stack.js";
 import { updateRefusals } from "../../../rules/updates.js";
 
 function proposed(tls: boolean | undefined, address: string) {

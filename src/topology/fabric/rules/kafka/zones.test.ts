@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { pathsOf, settingsWith } from "../../../../../test/support/topology/rules/stack.js";
 import { runRules } from "../../../rules/rule.js";
-import { pathsOf, settingsWith } from "../../../rules/testing/stack.js";
 import type { FabricStack } from "../stack.js";
 import { singleZone, zoneMajority, zonePartial } from "./zones.js";
 

@@ -1,6 +1,12 @@
 import { describe, expect, test } from "vitest";
+import {
+  chainOf,
+  desiredOf,
+  membersOf,
+  type Observed,
+  observedChain,
+} from "../../../../../test/support/topology/fisco/health.js";
 import { changeText } from "../../changes/membership.js";
-import { chainOf, desiredOf, membersOf, type Observed, observedChain } from "../../testing/health.js";
 import { nextChange, simulateChanges } from "./next-change.js";
 
 /** Returns the next change and its sender, the first unmet condition, or `done`. */

@@ -1,8 +1,12 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import {
+  membersOf,
+  type Observed,
+  observedChain,
+} from "../../../../../test/support/topology/fisco/health.js";
 import { notInSync } from "../../../health/quorum/in-sync.js";
 import { mayRestart, obstaclesToStopping } from "../../../health/quorum/may-restart.js";
-import { membersOf, type Observed, observedChain } from "../../testing/health.js";
 import { consensusOf, hasQuorum } from "./consensus.js";
 import { sealerRules } from "./sealer.js";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { observedChain } from "../../testing/health.js";
+import { observedChain } from "../../../../../test/support/topology/fisco/health.js";
 import { unableToFollow } from "./system-config.js";
 
 test.each([

@@ -1,7 +1,13 @@
 import { describe, expect, test } from "vitest";
+import {
+  fourNodes,
+  keySources,
+  planOf,
+  settingsOf,
+  testTime,
+} from "../../../../../test/support/topology/fisco/chain.js";
+import { openssl } from "../../../../../test/support/topology/fisco/openssl.js";
 import { chainKey, nodeId } from "../../../../protocols/fisco/keys.js";
-import { fourNodes, keySources, planOf, settingsOf, testTime } from "../../testing/chain.js";
-import { openssl } from "../../testing/openssl.js";
 import { type Issued, issueAll } from "./issue.js";
 import { planCertificates, planKeys } from "./planned.js";
 

@@ -1,7 +1,13 @@
 import type { AddressInfo } from "node:net";
 import { connect, createServer, type SecureContextOptions } from "node:tls";
 import { describe, expect, test } from "vitest";
-import { fourNodes, generateFiscoMaterial, planOf, settingsOf, sourcesOf } from "../../testing/chain.js";
+import {
+  fourNodes,
+  generateFiscoMaterial,
+  planOf,
+  settingsOf,
+  sourcesOf,
+} from "../../../../../test/support/topology/fisco/chain.js";
 
 // The certificates must be valid now: Node's TLS uses the system clock.
 const notBefore = new Date(Date.now() - 60_000);

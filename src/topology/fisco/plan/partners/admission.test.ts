@@ -1,10 +1,15 @@
 import { expect, test } from "vitest";
+import {
+  desiredOf,
+  membersOf,
+  type Observed,
+  observedChain,
+} from "../../../../../test/support/topology/fisco/health.js";
 import { mayRestart } from "../../../health/quorum/may-restart.js";
 import { changeText } from "../../changes/membership.js";
 import { nextChange, simulateChanges } from "../../health/quorum/next-change.js";
 import { sealerRules } from "../../health/quorum/sealer.js";
 import { partnerFindings } from "../../health/status.js";
-import { desiredOf, membersOf, type Observed, observedChain } from "../../testing/health.js";
 import type { FiscoPartner } from "../types.js";
 
 /**

@@ -1,10 +1,21 @@
 import { createPublicKey, generateKeyPairSync, X509Certificate } from "node:crypto";
 import { describe, expect, test } from "vitest";
+import type { StoredResource } from "../../../../../test/support/state/stored.js";
+import { storedAction, storedCommand, storedStatus } from "../../../../../test/support/state/stored.js";
+import {
+  type FiscoInput,
+  generateFiscoMaterial,
+  genesisRecordOf,
+  keySources,
+  serversOf,
+  settingsOf,
+  sourcesOf,
+  testTime,
+} from "../../../../../test/support/topology/fisco/chain.js";
+import { stackWith } from "../../../../../test/support/topology/fisco/stack.js";
 import { type Sealed, seal } from "../../../../protocols/exchange.js";
 import { signingRequest } from "../../../../protocols/fisco/certificate.js";
 import { rsaSigner } from "../../../../protocols/fisco/signer.js";
-import type { StoredResource } from "../../../../state/testing.js";
-import { storedAction, storedCommand, storedStatus } from "../../../../state/testing.js";
 import type { Packages } from "../../../plan/context.js";
 import { firewallsOf } from "../../../plan/firewall/openings.js";
 import { planStack } from "../../../plan/plan.js";
@@ -15,17 +26,6 @@ import { nextRecord, withHistory } from "../../changes/history.js";
 import { refusedFiles, removedNodes, restoreRefusal } from "../../changes/partners.js";
 import { unsupportedChanges } from "../../changes/refusals.js";
 import { fiscoStackRules } from "../../rules/index.js";
-import { stackWith } from "../../rules/testing/stack.js";
-import {
-  type FiscoInput,
-  generateFiscoMaterial,
-  genesisRecordOf,
-  keySources,
-  serversOf,
-  settingsOf,
-  sourcesOf,
-  testTime,
-} from "../../testing/chain.js";
 import { agencySubject } from "../certificates/planned.js";
 import { planMaterial } from "../material.js";
 import type { Invitation, JoinRequest } from "../types.js";

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
+import { packageOf } from "../../../../../test/support/topology/wefe/package.js";
 import { entriesBelow, entryAt, type FoundEntry, hasContent, validateEntries } from "./entries.js";
-import { packageOf } from "./testing/package.js";
 
 const found = (path: string, rest: Partial<FoundEntry> = {}): FoundEntry => ({
   path,

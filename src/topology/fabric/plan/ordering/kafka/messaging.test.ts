@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
+import { settingsWith } from "../../../../../../test/support/topology/rules/stack.js";
+import { fabricPlanOf, referenceStack } from "../../../../../../test/support/topology/stack.js";
 import type { Plan } from "../../../../plan/model/plan.js";
 import type { PlannedFile } from "../../../../plan/model/service.js";
 import { planNetwork } from "../../../../plan/plan.js";
-import { settingsWith } from "../../../../rules/testing/stack.js";
-import { fabricPlanOf, referenceStack } from "../../../../testing/stack.js";
 import type { PlanWithFabric } from "../../types.js";
 
 const planWith = (tls: boolean | undefined, logLevel = "info"): PlanWithFabric => {
