@@ -9,7 +9,7 @@ import type { Outcome } from "../operations/outcome.js";
 import { readSettings } from "../operations/stack/project.js";
 import { loadPlan, type StackRef } from "../operations/stack/stack-ref.js";
 import type { CertificateSummary } from "../protocols/formats/certificate-summary.js";
-import type { DescribedBlock, Details, LedgerWindow, Selection, WindowRequest } from "../protocols/ledger.js";
+import type { BlockSource, DescribedBlock, Details, Selection } from "../protocols/ledger.js";
 import type { RotationRefusal } from "../topology/changes/ca-rotation.js";
 import type { Plan } from "../topology/plan/model/plan.js";
 import type { CommonAnswers } from "./starter/answers.js";
@@ -95,8 +95,8 @@ export interface LedgerReader<Options = never> extends CommandExtension {
   ): Promise<DescribedBlock | undefined>;
   /** Returns the stack's ledgers, each with the options that select it. */
   ledgersOf(plan: Plan): { readonly name: string; readonly options: object }[];
-  /** Reads a limited number of blocks over one connection. @throws UsageError */
-  window(stackRef: StackRef, request: WindowRequest, options: Options): Promise<LedgerWindow>;
+  /** Runs `work` with the blocks of one node. If it fails, it may run again with another node. @throws UsageError */
+  withBlocks<T>(stackRef: StackRef, options: Options, work: (source: BlockSource) => Promise<T>): Promise<T>;
   /** Returns a ledger's current members and rules. @throws UsageError */
   configuration(stackRef: StackRef, options: Options): Promise<Details>;
   /**

@@ -37,7 +37,7 @@ export interface DescribedTransaction {
 
 /**
  * A network type's own fields, as JSON values. A list of objects is shown as a table. In the dashboard, `changes` is
- * shown as a diff, `problem` as an error, and a number whose name ends in `Block` as a link.
+ * shown as a diff, and `problem` as an error. A number whose name ends in `Block` is a link, and so is a text whose name ends in `Transaction`.
  */
 export type Details = Readonly<Record<string, unknown>>;
 
@@ -52,6 +52,27 @@ export interface Selection {
 
 /** Selects no transaction. */
 export const headerOnly: Selection = { depth: "summary", count: 0 };
+
+/** One node's copy of a ledger. */
+export interface BlockSource {
+  readonly node: string;
+  /** The number of its latest block. */
+  readonly latest: number;
+  /** @returns undefined if the node has no such block */
+  read(number: number, selection: Selection): Promise<DescribedBlock | undefined>;
+}
+
+/** The counts of a ledger's first `blocks` blocks. They cover the whole ledger once that equals `height`. */
+export interface LedgerTotals {
+  readonly blocks: number;
+  readonly height: number;
+  readonly transactions: number;
+  readonly invalid: number;
+  /** Configuration changes, and transactions that cannot be decoded. */
+  readonly withoutSender: number;
+  /** The first 1,000 senders with their numbers of transactions, the most frequent first. */
+  readonly senders: readonly (readonly [string, number])[];
+}
 
 /** Consecutive blocks from one node, newest first, with summaries of their transactions. */
 export interface LedgerWindow {
@@ -81,10 +102,10 @@ export function transactionFields({
   status,
   isValid,
   time,
-  details,
+  details: { cause, ...details },
 }: DescribedTransaction): Details {
   const problems = [
-    isValid ? [] : "the transaction is invalid, and had no effect",
+    isValid ? [] : `the transaction is invalid, and had no effect${cause ? `: ${cause}` : ""}`,
     details.problem ?? [],
   ].flat();
   return { id, index, status, time, ...details, problem: problems.join("; ") };

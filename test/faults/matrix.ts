@@ -82,7 +82,7 @@ const features: Readonly<Record<string, readonly Cell[]>> = {
     "stub",
     "stub",
   ],
-  Dashboard: ["CI", [], [], [], "stub", "stub", []],
+  Dashboard: ["CI", [], [], ["kubernetes-dashboard-walked"], "stub", "stub", []],
 };
 
 /** The scenarios that the matrix refers to. */

@@ -25,6 +25,7 @@ import { chaincodeRedefined, sourceBroken } from "./scenarios/chaincode-source.j
 import { raftChanged } from "./scenarios/changed.js";
 import { couchdbChanged } from "./scenarios/couchdb.js";
 import { blockDamaged, privateDataDamaged, privateDataRestored } from "./scenarios/damaged-data.js";
+import { dashboardScenarios } from "./scenarios/dashboard.js";
 import { collectionUpgraded, kafkaUpgraded } from "./scenarios/defaults-upgraded.js";
 import { diskFull } from "./scenarios/disk-full.js";
 import { brokerDisksLost, raftOrdererMoved, serverReplaced } from "./scenarios/disk-lost.js";
@@ -94,6 +95,7 @@ export const scenarios: readonly Scenario[] = [
   chaincodeHung,
   ordererHung,
   adviceFollowed,
+  ...dashboardScenarios,
   blockDamaged,
   privateDataDamaged,
   privateDataRestored,

@@ -47,13 +47,30 @@ const block = {
   })),
 };
 
+const growing = { latest: 120, isCommitted: true };
+
+/** A block with two transactions. Only one of block 3 is invalid. */
+const small = (number: number) => ({
+  ...block,
+  number,
+  transactionCount: 2,
+  transactions: [0, 1].map((index) => ({
+    index,
+    id: `t${number}-${index}`,
+    status: "",
+    isValid: number !== 3 || index === 0,
+    summary: "",
+    details: {},
+  })),
+});
+
 const source: DashboardSource = {
   network: async () => ({
     stack: "prod",
     owners: Object.fromEntries(
       services.map(({ service }) => [service, /org\d/.exec(service)?.[0] ?? "Orderers"]),
     ),
-    ledgers: ["fabric/trade"],
+    ledgers: ["fabric/trade", "fabric/growing"],
   }),
   status: async () => ({
     stack: "prod",
@@ -71,15 +88,40 @@ const source: DashboardSource = {
     ],
     findings: [{ level: "bad", subject: "s18", message: hostilePayload, alarm: "unreachable" }],
   }),
-  window: async () => ({ node: "peer0", latest: 900, senders: "organisation", blocks: [block] }),
-  configuration: () => Promise.reject(new Error("no peer responds")),
-  block: async () => undefined,
-  tx: async ({ index }) => ({ id, reads: [{ key: `read by ${index}`, versionBlock: 17 }] }),
-  search: async () => ({
-    ledger: "fabric/trade",
-    block: 3,
-    fields: { id, args: [hostilePayload, "a\u202eb"] },
+  async window({ ledger, last }) {
+    if (ledger === "fabric/trade") return { node: "peer0", latest: 900, blocks: [block] };
+    // Each query finds a new block, and ends early, as on a slow peer.
+    const newest = Number(last ?? ++growing.latest);
+    const blocks = Array.from({ length: Math.min(newest + 1, 14 + (newest % 30)) }, (_, age) =>
+      small(newest - age),
+    );
+    return {
+      node: "peer0",
+      latest: growing.latest,
+      blocks,
+      olderInvalid: newest - blocks.length >= 3 ? 3 : undefined,
+    };
+  },
+  totals: async () => ({
+    sender: "organisation",
+    blocks: 500,
+    height: 901,
+    transactions: 4,
+    invalid: 1,
+    withoutSender: 1,
+    senders: [
+      ["Org1MSP", 2],
+      [hostilePayload, 1],
+    ],
   }),
+  configuration: () => Promise.reject(new Error("no peer responds")),
+  block: async ({ number }) => (number === "900" ? { ...block, latest: 900 } : undefined),
+  tx: async ({ index }) => ({
+    id,
+    args: [hostilePayload, "a\u202eb"],
+    reads: [{ key: `read by ${index}`, versionBlock: 17 }],
+  }),
+  search: async () => (growing.isCommitted ? { ledger: "fabric/trade", block: 3, index: 0 } : undefined),
 };
 
 let served: Awaited<ReturnType<typeof serveDashboard>>;
@@ -142,11 +184,73 @@ describe.skipIf(!hasChromium)("the page", { timeout: 180_000 }, () => {
       expect(await page.getByRole("region", { name: "By organisation" }).innerText()).toContain(
         `Org1MSP\n2 (66.7 %)\n${hostilePayload}\n1 (33.3 %)`,
       );
-      await page.getByLabel("Invalid only (1)").check();
+      await page.getByText("4 transactions in the first 500 of 901 blocks").waitFor();
+      await page.getByLabel("Invalid only").click();
+      await expect.poll(() => page.getByRole("link", { name: /^abab/ }).count()).toBe(1);
       await page.getByRole("link", { name: /^abab/ }).click();
       await page.getByRole("row", { name: "read by 1" }).getByRole("link", { name: "17" }).waitFor();
     }));
 
-  test("says how to get a token", () =>
-    withPage(new URL(served.url).origin, (page) => page.getByText("Open the address that").waitFor()));
+  test.each([
+    { list: "blocks", rowsOf: (number: number) => [String(number)] },
+    { list: "transactions", rowsOf: (number: number) => [`t${number}-1`, `t${number}-0`] },
+  ])("a walk through the $list of a growing ledger shows each once", ({ list, rowsOf }) =>
+    withPage(served.url, async (page) => {
+      await page.goto(new URL(`#/${list}/fabric%2Fgrowing`, served.url).href);
+      const rows = page.locator("td:first-child a");
+      const older = page.getByRole("link", { name: "Older" });
+      const seen: string[] = [];
+      for (let isLast = false; !isLast;) {
+        await expect
+          .poll(async () => seen.includes(await rows.first().innerText()), { timeout: 30_000 })
+          .toBe(false);
+        seen.push(...(await rows.allInnerTexts()));
+        isLast = (await older.count()) === 0;
+        if (!isLast) await older.click();
+      }
+      const newest = Number(/\d+/.exec(seen[0] ?? ""));
+      expect(seen).toEqual(Array.from({ length: newest + 1 }, (_, age) => rowsOf(newest - age)).flat());
+    }),
+  );
+
+  test("leads to an old invalid transaction, opens it in a new tab, and returns to the same list", () =>
+    withPage(served.url, async (page) => {
+      await page.getByRole("link", { name: "growing" }).click();
+      await page.getByLabel("Invalid only").click();
+      await page.getByText("Older blocks may have some").waitFor();
+      await page.getByRole("link", { name: "Older" }).click();
+      const invalid = page.getByRole("link", { name: "t3-1" });
+      const [tab] = await Promise.all([
+        page.context().waitForEvent("page"),
+        invalid.click({ modifiers: ["Control"] }),
+      ]);
+      await tab.getByText("read by 1").waitFor();
+      await expect.poll(() => tab.title()).toBe("Transaction in block 3 · growing · prod · consortium");
+      await invalid.click();
+      await page.getByText("read by 1").waitFor();
+      await page.goBack();
+      await invalid.waitFor();
+      expect(await page.getByLabel("Invalid only").isChecked()).toBe(true);
+    }));
+
+  test("repeats a search, and has no link beyond the latest block", () =>
+    withPage(served.url, async (page) => {
+      growing.isCommitted = false;
+      await page.getByRole("searchbox").fill(id);
+      await page.keyboard.press("Enter");
+      await page.getByText("No ledger has this transaction").waitFor();
+      growing.isCommitted = true;
+      await findTransaction(page, id);
+      await page.getByRole("searchbox").fill("900");
+      await page.keyboard.press("Enter");
+      await page.getByRole("link", { name: "Later transactions" }).waitFor();
+      expect(await page.getByRole("link", { name: "Next" }).count()).toBe(0);
+    }));
+
+  test("says how to get a token, and accepts the pasted address", () =>
+    withPage(new URL(served.url).origin, async (page) => {
+      await page.getByText("Open the address that").waitFor();
+      await page.goto(served.url);
+      await page.getByText("Tolerates 2 failures").waitFor();
+    }));
 });

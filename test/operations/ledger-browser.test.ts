@@ -19,7 +19,7 @@ import { peerOrganizationPolicies, policyOf } from "../../src/protocols/fabric/b
 import { describeBlock } from "../../src/protocols/fabric/browser/block.js";
 import { describeChannel } from "../../src/protocols/fabric/browser/governance.js";
 import { writeDefinition } from "../../src/protocols/fabric/definition-message.js";
-import { abridged, type DescribedBlock } from "../../src/protocols/ledger.js";
+import { abridged, type DescribedBlock, transactionFields } from "../../src/protocols/ledger.js";
 import { type Edit, groupAt } from "../support/protocols/blocks/edits.js";
 import { inMsp, setPolicy } from "../support/protocols/blocks/hostile.js";
 import { origin } from "../support/protocols/blocks/network.js";
@@ -116,6 +116,59 @@ test.each([
     keyPolicies: [{ key: "A", policy }],
     writes: [{ key: "B", change: "delete" }],
   });
+});
+
+const writing = (...keys: string[]) =>
+  transaction(
+    "mycc",
+    "put",
+    [],
+    encode(kvrwset.KVRWSet, { writesList: keys.map((key) => create(kvrwset.KVWrite, { key })) }),
+  );
+
+/** It has read the version of A and B that block 0 wrote, the missing key C, and the range from m to p. */
+const loser = transaction(
+  "mycc",
+  "move",
+  [],
+  encode(kvrwset.KVRWSet, {
+    readsList: [
+      ...["A", "B"].map((key) => create(kvrwset.KVRead, { key, version: new kvrwset.Version() })),
+      create(kvrwset.KVRead, { key: "C" }),
+    ],
+    rangeQueriesInfoList: [create(kvrwset.RangeQueryInfo, { startKey: "m", endKey: "p" })],
+  }),
+);
+
+test.each([
+  { given: "an earlier block", earlier: writing("X", "B"), own: writing("X"), key: "B", inBlock: 1 },
+  { given: "its own block", earlier: writing("B"), own: writing("A"), key: "A", inBlock: 2 },
+  {
+    given: "a valid transaction",
+    earlier: writing("B"),
+    own: writing("A"),
+    codes: [10, 11],
+    key: "B",
+    inBlock: 1,
+  },
+  { given: "a new key", earlier: writing("C"), own: writing("n"), key: "C", inBlock: 1 },
+  { given: "a range", earlier: writing("n"), own: writing("q"), codes: [0, 12], key: "n", inBlock: 1 },
+  { given: "no block", earlier: writing("X"), own: writing("X"), key: undefined, inBlock: 0 },
+])("the winner of a conflict is found in $given", async ({ earlier, own, codes = [0, 11], key, inBlock }) => {
+  const blocks = [
+    blockOf(0, [writing("A", "B")]),
+    blockOf(1, [earlier]),
+    blockOf(2, [own, loser, writing("A")], [...codes, 0]),
+  ];
+  const ledger = { channel: "trade", block: async (number: number | string) => blocks[Number(number)] };
+  const [found] = (await readDescribed(ledger, 2, { ...details, from: 1, count: 1 }))?.transactions ?? [];
+  const winningTransaction = described(inBlock === 1 ? earlier : own)?.id;
+  expect(found?.details.conflict).toEqual(
+    key
+      ? { chaincode: "mycc", key, winningTransaction, inBlock }
+      : expect.stringContaining("not in blocks 0 to 2"),
+  );
+  expect(found && transactionFields(found).problem).toContain("was changed after its endorsement");
 });
 
 test("a malformed first transaction does not hide its block", () => {
@@ -294,7 +347,7 @@ test.each([
       vi.advanceTimersByTime(ms);
       return listed(number, size);
     });
-    await readWindow(latest, { node: "peer0", latest: 1e9 }, read);
+    await readWindow(latest, { node: "peer0", latest: 1e9, read });
     expect(read).toHaveBeenCalledTimes(reads);
   },
 );
@@ -304,7 +357,7 @@ test.each([
   { history: "restored", numbers: [2, 1, 0] },
 ])("a refresh of history $history reads blocks $numbers", async ({ history, numbers }) => {
   const read = vi.fn(async (number: number) => listed(number, 1, history));
-  await readWindow({ ...latest, known: [listed(1), listed(0)] }, { node: "peer0", latest: 2 }, read);
+  await readWindow({ ...latest, known: [listed(1), listed(0)] }, { node: "peer0", latest: 2, read });
   expect(read.mock.calls.map(([number]) => number)).toEqual(numbers);
 });
 
@@ -313,10 +366,13 @@ test("a slow new block does not drop the known ones from the window", async () =
   onTestFinished(() => void vi.useRealTimers());
   const { blocks } = await readWindow(
     { ...latest, known: [listed(8)] },
-    { node: "peer0", latest: 9 },
-    async (number) => {
-      vi.advanceTimersByTime(6000);
-      return listed(number);
+    {
+      node: "peer0",
+      latest: 9,
+      async read(number) {
+        vi.advanceTimersByTime(6000);
+        return listed(number);
+      },
     },
   );
   expect(blocks.map(({ number }) => number)).toEqual([9, 8]);
@@ -324,8 +380,10 @@ test("a slow new block does not drop the known ones from the window", async () =
 
 test("a window ends before a missing block, and says so", async () => {
   expect(
-    await readWindow(latest, { node: "peer0", latest: 9 }, async (number) =>
-      number === 8 ? undefined : listed(number),
-    ),
+    await readWindow(latest, {
+      node: "peer0",
+      latest: 9,
+      read: async (number) => (number === 8 ? undefined : listed(number)),
+    }),
   ).toMatchObject({ blocks: [{ number: 9 }], problem: "block 8 cannot be read: peer0 does not deliver it" });
 });

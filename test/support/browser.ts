@@ -20,7 +20,7 @@ export async function withPage(url: string, work: (page: Page) => Promise<void>)
     args: ["--disable-gpu"],
   });
   try {
-    const page = await browser.newPage({ viewport: { width: 1280, height: 860 } });
+    const page = await (await browser.newContext({ viewport: { width: 1280, height: 860 } })).newPage();
     const problems: string[] = [];
     page.setDefaultTimeout(90_000);
     page.on("pageerror", (error) => problems.push(error.message));

@@ -29,7 +29,8 @@ Exit status:
       import("../dashboard/server.js"),
       import("../dashboard/source.js"),
     ]);
-    const source = stackSource(stackRef);
+    const closed = new AbortController();
+    const source = stackSource(stackRef, closed.signal);
     await source.network({});
     const { url, server } = await serveDashboard(source, port).catch((error: NodeJS.ErrnoException) => {
       if (error.syscall !== "listen") throw error;
@@ -41,6 +42,7 @@ Exit status:
       `stack ${stackRef.stack}: open ${url}\nAnyone on this machine who has this address can read the ledgers. Press Ctrl-C to stop.\n`,
     );
     await Promise.race([once(process, "SIGINT"), once(process, "SIGTERM")]);
+    closed.abort();
     server.close();
     server.closeAllConnections();
     return {};

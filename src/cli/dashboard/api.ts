@@ -1,5 +1,5 @@
 /** The JSON that the dashboard's server sends to its page. */
-import type { DescribedBlock, Details, LedgerWindow } from "../../protocols/ledger.js";
+import type { DescribedBlock, Details, LedgerTotals, LedgerWindow } from "../../protocols/ledger.js";
 import type { StatusReport } from "../../topology/health/status/report.js";
 
 /** The answer of each path below `/api/`, with its query parameters. A missing block or transaction is status 404. */
@@ -13,21 +13,26 @@ export interface Api {
   };
   status(query: Record<string, never>): StatusReport & { readonly checkedAt: string };
   /** @param query.last default: the latest block */
-  window(query: {
-    readonly ledger: string;
-    readonly last?: string;
-  }): LedgerWindow & { readonly senders: string };
+  window(query: { readonly ledger: string; readonly last?: string }): LedgerWindow & {
+    /** The newest block before these that may have an invalid transaction. Absent if none has. */
+    readonly olderInvalid?: number | undefined;
+  };
+  /** The counts so far. A request continues the count in the background. */
+  totals(query: { readonly ledger: string }): LedgerTotals & {
+    /** What a sender is, e.g. `organisation`. */
+    readonly sender: string;
+    /** Why the count has stopped. The next request continues it. */
+    readonly problem?: string | undefined;
+  };
   configuration(query: { readonly ledger: string }): Details;
   /** A block with one page of transactions, from the index `from`. */
-  block(query: Readonly<Record<"ledger" | "number" | "from", string>>): DescribedBlock;
+  block(
+    query: Readonly<Record<"ledger" | "number" | "from", string>>,
+  ): DescribedBlock & { readonly latest: number };
   /** The fields of the transaction at a position. */
   tx(query: Readonly<Record<"ledger" | "number" | "index", string>>): Details;
-  /** The first transaction with an ID, in any ledger. */
-  search(query: { readonly id: string }): {
-    readonly ledger: string;
-    readonly block: number;
-    readonly fields: Details;
-  };
+  /** The position of the first transaction with an ID, in any ledger. The start of an ID finds one that was just listed. */
+  search(query: { readonly id: string }): Readonly<{ ledger: string; block: number; index: number }>;
 }
 
 /** The number of rows on one page. */

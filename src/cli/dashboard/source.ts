@@ -1,7 +1,16 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import { UsageError } from "../../operations/errors.js";
 import { collectStatus } from "../../operations/inspect/collect-status.js";
+import { LedgerCount } from "../../operations/inspect/ledger-totals.js";
+import { readWindow } from "../../operations/inspect/ledger-window.js";
 import { loadDeployedPlan, type StackRef, withSharedState } from "../../operations/stack/stack-ref.js";
-import { abridged, type DescribedBlock, transactionFields } from "../../protocols/ledger.js";
+import {
+  abridged,
+  type BlockSource,
+  type DescribedBlock,
+  transactionFields,
+} from "../../protocols/ledger.js";
+import { messageOf } from "../../runtime/ssh/errors.js";
 import { ledgerReaders } from "../networks.js";
 import { pageSize } from "./api.js";
 import type { DashboardSource } from "./server.js";
@@ -25,8 +34,17 @@ function parseNumber(text: string | undefined): number {
   return Number(text);
 }
 
-/** Returns the data of `status`, `block` and `tx` for a stack. */
-export function stackSource(stack: StackRef): DashboardSource {
+interface Counter {
+  readonly count: LedgerCount;
+  running?: Promise<void> | undefined;
+  problem?: string | undefined;
+}
+
+/** How long a count reads from one node, before it looks for the latest block again. */
+const roundMs = 20_000;
+
+/** Returns the data of `status`, `block` and `tx` for a stack. @param closed ends the counts in the background */
+export function stackSource(stack: StackRef, closed = new AbortController().signal): DashboardSource {
   // Reading the state starts Pulumi, and it changes only in an update.
   const load = cached(60_000, async () => {
     const stackRef = withSharedState(stack);
@@ -38,12 +56,39 @@ export function stackSource(stack: StackRef): DashboardSource {
     );
     return { stackRef, plan, ledgers };
   });
-  const lastWindows = new Map<string, readonly DescribedBlock[]>();
+  /** The last window of each ledger, and the last block that was opened. */
+  const listed = new Map<string, readonly DescribedBlock[]>();
+  let opened: readonly [string, readonly DescribedBlock[]] = ["", []];
+  const counters = new Map<string, Counter>();
+  const counterOf = (id: string) => counters.getOrInsertComputed(id, () => ({ count: new LedgerCount() }));
   const open = async (id: string | undefined) => {
     const { stackRef, ledgers } = await load();
     const found = ledgers.find((one) => one.id === id);
     if (!found) throw new UsageError(`the stack has no ledger ${id}`);
-    return { stackRef, ...found };
+    const withBlocks = <T>(work: (source: BlockSource) => Promise<T>) =>
+      found.reader.withBlocks(stackRef, found.options, work);
+    return { stackRef, withBlocks, ...found };
+  };
+  const countAll = async (id: string, counter: Counter) => {
+    try {
+      for (let isDone = false; !isDone && !closed.aborted;) {
+        const signal = AbortSignal.any([closed, AbortSignal.timeout(roundMs)]);
+        isDone = await (await open(id)).withBlocks((source) => counter.count.advance(source, signal));
+        counter.problem = undefined;
+      }
+    } catch (error) {
+      counter.problem = messageOf(error);
+    }
+    counter.running = undefined;
+  };
+  // Nodes find a transaction only by its whole ID.
+  const findListed = (start: string) => {
+    for (const [ledger, blocks] of [opened, ...listed])
+      for (const { number, transactions } of blocks.toReversed()) {
+        const found = transactions.find(({ id }) => id.startsWith(start));
+        if (found) return { ledger, block: number, index: found.index };
+      }
+    throw new UsageError("no transaction in the last lists starts with that. Enter all 64 digits of its ID");
   };
   return {
     async network() {
@@ -56,23 +101,36 @@ export function stackSource(stack: StackRef): DashboardSource {
       return { ...(await collectStatus(stackRef, plan, plan.services)), checkedAt: new Date().toISOString() };
     }),
     async window({ ledger, last }) {
-      const { stackRef, id, reader, options } = await open(ledger);
-      const request = {
-        last: last === undefined ? last : parseNumber(last),
-        known: lastWindows.get(id) ?? [],
+      const { id, withBlocks } = await open(ledger);
+      const request = { last: last === undefined ? last : parseNumber(last), known: listed.get(id) ?? [] };
+      const window = await withBlocks((source) => readWindow(request, source));
+      listed.set(id, window.blocks);
+      return {
+        ...window,
+        olderInvalid: counterOf(id).count.invalidBefore(window.blocks.at(-1)?.number ?? 0),
       };
-      const window = await reader.window(stackRef, request, options);
-      lastWindows.set(id, window.blocks);
-      return { ...window, senders: reader.senders };
+    },
+    async totals({ ledger }) {
+      const { id, reader } = await open(ledger);
+      const counter = counterOf(id);
+      counter.running ??= countAll(id, counter);
+      // A count that only has to add the latest blocks ends at once.
+      await Promise.race([counter.running, sleep(1000, undefined, { ref: false })]);
+      return { ...counter.count.totals, sender: reader.senders, problem: counter.problem };
     },
     async configuration({ ledger }) {
       const { stackRef, reader, options } = await open(ledger);
       return abridged(await reader.configuration(stackRef, options));
     },
     async block({ ledger, number, from }) {
-      const { stackRef, reader, options } = await open(ledger);
+      const { id, withBlocks } = await open(ledger);
       const selection = { depth: "summary", from: parseNumber(from), count: pageSize } as const;
-      return reader.block(stackRef, parseNumber(number), selection, options);
+      const wanted = parseNumber(number);
+      return withBlocks(async ({ latest, read }) => {
+        const block = await read(wanted, selection);
+        if (block) opened = [id, [block]];
+        return block && { ...block, latest };
+      });
     },
     async tx({ ledger, number, index }) {
       const { stackRef, reader, options } = await open(ledger);
@@ -81,8 +139,9 @@ export function stackSource(stack: StackRef): DashboardSource {
       return found && abridged(transactionFields(found));
     },
     async search({ id: written = "" }) {
-      const id = /^(?:0x)?([0-9a-f]{64})$/.exec(written.toLowerCase())?.[1];
+      const id = /^(?:0x)?([0-9a-f]{8,64})…?$/.exec(written.toLowerCase())?.[1];
       if (id === undefined) throw new UsageError("a transaction ID has 64 hexadecimal digits");
+      if (id.length < 64) return findListed(id);
       const { stackRef, ledgers } = await load();
       const errors: unknown[] = [];
       for (const { id: ledger, reader, options } of ledgers) {
@@ -90,8 +149,7 @@ export function stackSource(stack: StackRef): DashboardSource {
           .blockOf(stackRef, id, options)
           .catch((error: unknown) => void errors.push(error));
         const found = block?.transactions.find((one) => one.id === id);
-        if (block && found)
-          return { ledger, block: block.number, fields: abridged(transactionFields(found)) };
+        if (block && found) return { ledger, block: block.number, index: found.index };
       }
       // It may be in a ledger that could not be read.
       if (errors.length > 0) throw errors[0];

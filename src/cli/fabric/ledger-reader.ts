@@ -1,4 +1,9 @@
-import { asAnyMember, fetchBlock, fetchConfiguration, fetchWindow } from "../../operations/fabric/blocks.js";
+import {
+  asAnyMember,
+  fetchBlock,
+  fetchConfiguration,
+  withPeerBlocks,
+} from "../../operations/fabric/blocks.js";
 import {
   type Caller,
   type CallerOptions,
@@ -34,8 +39,8 @@ Without --channel, tx searches all channels.`,
     onChannel(stackRef, options, (caller) => fetchBlock(caller, number, selection)),
   ledgersOf: ({ networks }) =>
     (networks.fabric?.channels ?? []).map(({ name }) => ({ name, options: { channel: name } })),
-  window: (stackRef, request, options) =>
-    onChannel(stackRef, options, (caller) => fetchWindow(caller, request)),
+  withBlocks: (stackRef, options, work) =>
+    onChannel(stackRef, options, (caller) => withPeerBlocks(caller, work)),
   configuration: (stackRef, options) => onChannel(stackRef, options, fetchConfiguration),
   async blockOf(stackRef, id, options) {
     const operations = await readOperations(stackRef);

@@ -1,5 +1,4 @@
 import { describeChainBlock, readChainBlock, withHighestNode } from "../../operations/fisco/blocks.js";
-import { readWindow } from "../../operations/inspect/ledger-window.js";
 import type { LedgerReader } from "../command-extension.js";
 
 /** `block` and `tx` for a FISCO BCOS chain. */
@@ -14,11 +13,14 @@ needs no Pulumi secrets.`,
   senders: "account",
   block: readChainBlock,
   ledgersOf: ({ networks: { fisco } }) => (fisco ? [{ name: String(fisco.groupId), options: {} }] : []),
-  window: (stackRef, request) =>
+  withBlocks: (stackRef, _options, work) =>
     withHighestNode(stackRef, (node) =>
-      readWindow(request, { node: node.name, latest: node.height }, (number, selection) =>
-        describeChainBlock(node, number, selection),
-      ),
+      work({
+        node: node.name,
+        latest: node.height,
+        read: async (number, selection) =>
+          number > node.height ? undefined : describeChainBlock(node, number, selection),
+      }),
     ),
   configuration: (stackRef) =>
     withHighestNode(stackRef, async ({ name, rpc }) => {

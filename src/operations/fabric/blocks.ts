@@ -1,13 +1,14 @@
 import type { OperatedChannel, Operations } from "../../actions/fabric/specs.js";
+import { conflictFinder, isConflict } from "../../protocols/fabric/browser/conflict.js";
 import {
+  type BlockSource,
   type DescribedBlock,
+  type DescribedTransaction,
   type Details,
   headerOnly,
   type Selection,
-  type WindowRequest,
 } from "../../protocols/ledger.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import { readWindow } from "../inspect/ledger-window.js";
 import type { StackRef } from "../stack/stack-ref.js";
 import { onOneLine } from "../text/lines.js";
 import type { Caller } from "./caller.js";
@@ -84,16 +85,39 @@ export function fetchBlock(caller: Caller, key: number | string | undefined, sel
   );
 }
 
-/** Reads a window of blocks from one peer. */
-export function fetchWindow(caller: Caller, request: WindowRequest) {
+/** Runs `work` with the blocks of one peer, over one connection. */
+export function withPeerBlocks<T>(caller: Caller, work: (source: BlockSource) => Promise<T>): Promise<T> {
   return withLedger(caller, async (ledger) =>
-    readWindow(request, { node: ledger.node, latest: await ledger.latest() }, (number, selection) =>
-      readDescribed(ledger, number, selection),
-    ),
+    work({
+      node: ledger.node,
+      latest: await ledger.latest(),
+      read: (number, selection) => readDescribed(ledger, number, selection),
+    }),
   );
 }
 
-/** Describes a block. The details of a configuration block take two more reads. */
+/** A conflict is usually a block or two old. An application may submit a transaction much later, though. */
+const searchedBlocks = 100;
+
+/** Returns the key on which a transaction of a block has lost, and the transaction that won. */
+async function conflictOf(
+  ledger: Pick<PeerLedger, "block">,
+  { number, bytes }: { readonly number: number; readonly bytes: Uint8Array },
+  loser: DescribedTransaction,
+): Promise<Details | string> {
+  const { describeBlock } = await import("../../protocols/fabric/browser/block.js");
+  const find = conflictFinder(loser, number);
+  let at = number;
+  for (; at >= Math.max(0, number - searchedBlocks); at--) {
+    const earlier = at === number ? bytes : await ledger.block(at).catch(() => undefined);
+    if (!earlier) break;
+    const found = find(describeBlock(earlier, { depth: "details" }));
+    if (found) return found;
+  }
+  return `the transaction that won is not in blocks ${at + 1} to ${number}, or is too large to decode`;
+}
+
+/** Describes a block. The details of a configuration block take two more reads, and those of a single conflict some. */
 export async function readDescribed(
   ledger: Pick<PeerLedger, "channel" | "block">,
   key: number | string,
@@ -107,7 +131,12 @@ export async function readDescribed(
   if (typeof key === "number" && block.number !== key)
     throw new Error(`the peer delivers block ${block.number} instead of ${key}`);
   const [first, ...others] = block.transactions;
-  if (selection.depth === "summary" || first?.details.type !== "CONFIG") return block;
+  if (selection.depth === "summary" || !first) return block;
+  if (selection.count === 1 && isConflict(first)) {
+    const conflict = await conflictOf(ledger, { number: block.number, bytes }, first);
+    return { ...block, transactions: [{ ...first, details: { conflict, ...first.details } }] };
+  }
+  if (first.details.type !== "CONFIG") return block;
   const required = async (number = 0) =>
     (await ledger.block(number)) ?? Promise.reject(new Error(`the peer has no block ${number}`));
   let update: Details;

@@ -1,4 +1,4 @@
-import type { DescribedBlock, LedgerWindow, Selection, WindowRequest } from "../../protocols/ledger.js";
+import type { BlockSource, DescribedBlock, LedgerWindow, WindowRequest } from "../../protocols/ledger.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { onOneLine } from "../text/lines.js";
 
@@ -8,8 +8,7 @@ const limits = { blocks: 100, transactions: 2000, ms: 5000 };
 /** Reads blocks backwards. It holds one undecoded block at a time. @throws Error if the first cannot be read */
 export async function readWindow(
   { last, known }: WindowRequest,
-  { node, latest }: Pick<LedgerWindow, "node" | "latest">,
-  read: (number: number, selection: Selection) => Promise<DescribedBlock | undefined>,
+  { node, latest, read }: BlockSource,
 ): Promise<LedgerWindow> {
   const blocks: DescribedBlock[] = [];
   const end = Date.now() + limits.ms;

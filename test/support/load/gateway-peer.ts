@@ -1,7 +1,7 @@
 import { createPrivateKey } from "node:crypto";
 import * as grpc from "@grpc/grpc-js";
 import { connect, type Gateway, hash, type Signer, signers } from "@hyperledger/fabric-gateway";
-import { discovery, gateway as gatewayProto, gossip, msp, peer } from "@hyperledger/fabric-protos";
+import { common, discovery, gateway as gatewayProto, gossip, msp, peer } from "@hyperledger/fabric-protos";
 import type { OperatedOrganization } from "../../../src/actions/fabric/specs.js";
 import { create, encode } from "../../../src/protocols/fabric/blocks/message.js";
 import type { FabricNode } from "../../../src/topology/fabric/state/specs.js";
@@ -111,6 +111,33 @@ export class GatewayPeer {
     signed.setRequest(request.serializeBinary());
     const unsigned = this.#gateway.newCommit(signed.serializeBinary());
     return (await unsigned.getStatus()).code;
+  }
+
+  /** Counts a channel's transactions by the MSP ID of their creators. Configuration changes have the empty ID. */
+  async countTransactions(channel: string): Promise<{ blocks: number; senders: Map<string, number> }> {
+    const network = this.#gateway.getNetwork(channel);
+    const info = await network.getContract("qscc").evaluateTransaction("GetChainInfo", channel);
+    const blocks = common.BlockchainInfo.deserializeBinary(info).getHeight();
+    const senders = new Map<string, number>();
+    const events = await network.getBlockEvents({ startBlock: 0n });
+    for await (const block of events) {
+      for (const bytes of block.getData()?.getDataList_asU8() ?? []) {
+        const payload = common.Envelope.deserializeBinary(bytes).getPayload_asU8();
+        const header = common.Payload.deserializeBinary(payload).getHeader() ?? new common.Header();
+        const type = common.ChannelHeader.deserializeBinary(header.getChannelHeader_asU8()).getType();
+        const creator = common.SignatureHeader.deserializeBinary(
+          header.getSignatureHeader_asU8(),
+        ).getCreator_asU8();
+        const mspId =
+          type === common.HeaderType.CONFIG
+            ? ""
+            : msp.SerializedIdentity.deserializeBinary(creator).getMspid();
+        senders.set(mspId, (senders.get(mspId) ?? 0) + 1);
+      }
+      if (block.getHeader()?.getNumber() === blocks - 1) break;
+    }
+    events.close();
+    return { blocks, senders };
   }
 
   /**

@@ -1,6 +1,7 @@
 import { useState } from "preact/hooks";
 import type { DescribedBlock, DescribedTransaction } from "../../../protocols/ledger.js";
 import { groupedBy } from "../../../topology/plan/services-on.js";
+import { Loaded, useApi } from "./data.js";
 import { visible } from "./details.js";
 import { Section } from "./overview.js";
 
@@ -90,38 +91,47 @@ export function Timeline({
   );
 }
 
-const namedSenders = 6;
+/** Enough for the organisations of a large channel. */
+const namedSenders = 50;
 
-/** Shows the shares of the most frequent senders. */
-export function Shares({
-  title,
-  transactions,
-}: {
-  title: string;
-  transactions: readonly DescribedTransaction[];
-}) {
-  const counts = [...groupedBy(transactions, ({ sender }) => sender || "(none)")]
-    .map(([name, { length }]) => [name, length] as const)
-    .sort(([, a], [, b]) => b - a);
-  const others = counts.splice(namedSenders);
-  if (others.length > 0)
-    counts.push([`(${others.length} more)`, others.reduce((sum, [, count]) => sum + count, 0)]);
+/** Shows the totals of a whole ledger, and the shares of the most frequent senders. */
+export function Totals({ ledger }: { ledger: string }) {
   return (
-    <Section title={title}>
-      {counts.map(([name, count]) => {
-        const percent = (100 * count) / transactions.length;
+    <Loaded query={useApi("totals", { ledger }, 3000)} loading="Counting…">
+      {({ blocks, height, transactions, invalid, withoutSender, senders, sender, problem }) => {
+        const sent = transactions - withoutSender;
+        const named = senders.slice(0, namedSenders);
+        const others = named.reduce((left, [, count]) => left - count, sent);
         return (
-          <div key={name}>
-            <div class="toolbar">
-              <span class="sender">{visible(name)}</span>
+          <Section title={`By ${sender}`}>
+            <p role="status">
+              <strong>{transactions} transactions</strong> in{" "}
+              {blocks < height ? `the first ${blocks} of` : "all"} {height} blocks
+              {blocks < height && <progress aria-label="Counted blocks" value={blocks} max={height} />}
+              <br />
               <small>
-                {count} ({percent.toFixed(1)} %)
+                {invalid} invalid; {withoutSender} without a sender, such as configuration changes
               </small>
-            </div>
-            <div class="bar share" style={{ width: `${percent}%` }} />
-          </div>
+            </p>
+            {problem && <p class="notice warn">The count has stopped: {visible(problem)}</p>}
+            {[...named, ...(others > 0 ? [["(others)", others] as const] : [])].map(([name, count]) => (
+              <Share key={name} name={name} count={count} percent={(100 * count) / sent} />
+            ))}
+          </Section>
         );
-      })}
-    </Section>
+      }}
+    </Loaded>
   );
 }
+
+const Share = ({ name, count, percent }: { name: string; count: number; percent: number }) => (
+  <div>
+    <div class="toolbar">
+      <span class="sender">{visible(name)}</span>
+      <small>
+        {count} ({percent.toFixed(1)} %)
+      </small>
+    </div>
+    <div class="bar share" style={{ width: `${percent}%` }} />
+  </div>
+);

@@ -11,12 +11,13 @@ export interface Query<T> {
   retry(): void;
 }
 
-/** Moves the token from the address to this tab's storage, so that it is in no bookmark or copied link. */
-export function takeToken(): void {
+/** Moves the token from the address to the browser's storage, so that new tabs have it, and no bookmark or copied link. */
+export function takeToken(): boolean {
   const [, token] = /^#token=(.+)/.exec(location.hash) ?? [];
-  if (token === undefined) return;
-  sessionStorage.setItem("token", token);
+  if (token === undefined) return false;
+  localStorage.setItem("token", token);
   history.replaceState(null, "", "#/");
+  return true;
 }
 
 /** Queries the server. @param refreshMs the pause between repetitions while the tab is visible. Default: none */
@@ -55,7 +56,7 @@ export function useApi<Path extends keyof Api>(
 
 async function request(url: string, signal: AbortSignal) {
   try {
-    const headers = { Authorization: `Bearer ${sessionStorage.getItem("token")}` };
+    const headers = { Authorization: `Bearer ${localStorage.getItem("token")}` };
     const response = await fetch(url, { headers, signal });
     const body = await response.json();
     if (response.status === 404) return { isMissing: true };

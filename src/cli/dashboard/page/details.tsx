@@ -21,6 +21,8 @@ const changeLevels: Readonly<Record<string, string>> = { "+": "good", "-": "bad"
 function Value({ ledger, name, value }: { ledger: string; name: string; value: unknown }) {
   if (typeof value === "number" && name.endsWith("Block"))
     return <BlockLink ledger={ledger} number={value} />;
+  if (typeof value === "string" && name.endsWith("Transaction"))
+    return <a href={link("search", value)}>{visible(value)}</a>;
   if (isRecord(value)) return <Fields ledger={ledger} fields={value} />;
   const items: unknown[] = [value ?? []].flat();
   if (items.length === 0) return <i class="muted">none</i>;

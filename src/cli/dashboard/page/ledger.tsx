@@ -1,9 +1,8 @@
-/** The pages of the block browser. */
-import type { ComponentChildren } from "preact";
-import { useState } from "preact/hooks";
+/** The pages of a block, a transaction and a configuration. */
+import { useEffect } from "preact/hooks";
 import { clipped, type DescribedBlock } from "../../../protocols/ledger.js";
 import { type Api, pageSize } from "../api.js";
-import { Shares, Timeline, timeText } from "./charts.js";
+import { timeText } from "./charts.js";
 import { Empty, Loaded, link, Table, useApi } from "./data.js";
 import { BlockLink, DetailSections, titleOf, visible } from "./details.js";
 import { Mark, Section } from "./overview.js";
@@ -11,13 +10,15 @@ import { Mark, Section } from "./overview.js";
 /** Returns a ledger's name without its network type. */
 export const nameOf = (ledger: string) => ledger.slice(ledger.indexOf("/") + 1);
 
-const Hash = ({ value }: { value: string }) => (
+export const Hash = ({ value }: { value: string }) => (
   <code title={visible(value)}>{visible(clipped(value, 16))}</code>
 );
 
-const Time = ({ value }: { value: string | undefined }) => <span class="nowrap">{timeText(value)}</span>;
+export const Time = ({ value }: { value: string | undefined }) => (
+  <span class="nowrap">{timeText(value)}</span>
+);
 
-function Tabs({ ledger, page }: { ledger: string; page: string }) {
+export function Tabs({ ledger, page }: { ledger: string; page: string }) {
   return (
     <div class="toolbar">
       <h1>{nameOf(ledger)}</h1>
@@ -32,96 +33,10 @@ function Tabs({ ledger, page }: { ledger: string; page: string }) {
   );
 }
 
-function Pager({ from, total, onMove }: { from: number; total: number; onMove: (from: number) => void }) {
-  return (
-    total > pageSize && (
-      <nav class="pages" aria-label="Rows">
-        <button type="button" disabled={from === 0} onClick={() => onMove(Math.max(0, from - pageSize))}>
-          Previous
-        </button>
-        <button type="button" disabled={from + pageSize >= total} onClick={() => onMove(from + pageSize)}>
-          Next
-        </button>
-        <small>
-          {from + 1} to {Math.min(total, from + pageSize)} of {total}
-        </small>
-      </nav>
-    )
-  );
-}
-
-function Paged<T>({ items, children }: { items: readonly T[]; children: (page: T[]) => ComponentChildren }) {
-  const [chosen, setChosen] = useState(0);
-  // A refresh may shorten the list.
-  const from = chosen < items.length ? chosen : 0;
-  return (
-    <>
-      {children(items.slice(from, from + pageSize))}
-      <Pager from={from} total={items.length} onMove={setChosen} />
-    </>
-  );
-}
-
-interface WindowProps {
-  ledger: string;
-  /** The newest block. Default: the latest, and the page is then refreshed. */
-  last: string | undefined;
-}
-
-/** Loads a window of blocks, and states what it covers. */
-function WindowPage({
-  ledger,
-  last,
-  page,
-  children,
-}: WindowProps & { page: string; children: (window: ReturnType<Api["window"]>) => ComponentChildren }) {
-  const query = useApi("window", last ? { ledger, last } : { ledger }, last ? undefined : 10_000);
-  return (
-    <>
-      <Tabs ledger={ledger} page={page} />
-      <Loaded query={query} loading="Reading blocks…">
-        {(window) => {
-          const { blocks, latest, node, problem } = window;
-          const oldest = blocks.at(-1)?.number ?? 0;
-          return (
-            <>
-              <div class="toolbar">
-                <p>
-                  This page covers{" "}
-                  <strong>
-                    blocks {oldest} to {blocks[0]?.number}
-                  </strong>{" "}
-                  of the {latest + 1} on {node}.
-                </p>
-                <nav aria-label="Window">
-                  {last && <a href={link(page, ledger)}>← Latest blocks</a>}
-                  {oldest > 0 && <a href={link(page, ledger, oldest - 1)}>Older blocks →</a>}
-                </nav>
-              </div>
-              {problem && <p class="notice warn">{visible(problem)}</p>}
-              {blocks
-                .filter((one) => one.transactions.length < one.transactionCount)
-                .map(({ number, transactions, transactionCount }) => (
-                  <p class="notice warn" key={number}>
-                    <span>
-                      Only the first {transactions.length} of the {transactionCount} transactions in block{" "}
-                      <BlockLink ledger={ledger} number={number} /> are included.
-                    </span>
-                  </p>
-                ))}
-              {children(window)}
-            </>
-          );
-        }}
-      </Loaded>
-    </>
-  );
-}
-
-const transactionsIn = ({ number, transactions }: DescribedBlock) =>
+export const transactionsIn = ({ number, transactions }: DescribedBlock) =>
   transactions.map((one) => ({ ...one, block: number }));
 
-function TransactionTable({
+export function TransactionTable({
   ledger,
   transactions,
 }: {
@@ -150,77 +65,6 @@ function TransactionTable({
   );
 }
 
-export function Transactions(props: WindowProps) {
-  const [isFiltered, setFiltered] = useState(false);
-  return (
-    <WindowPage {...props} page="transactions">
-      {({ blocks, senders }) => {
-        const all = blocks.flatMap((block) => transactionsIn(block).reverse());
-        const invalid = all.filter(({ isValid }) => !isValid);
-        return (
-          <>
-            {all.length > 0 && (
-              <div class="charts">
-                <Timeline title="Transactions over time" blocks={blocks} events={all} />
-                <Shares title={`By ${senders}`} transactions={all} />
-              </div>
-            )}
-            <section>
-              <div class="toolbar">
-                <h2>Transactions ({all.length})</h2>
-                <label>
-                  <input type="checkbox" checked={isFiltered} onChange={() => setFiltered(!isFiltered)} />{" "}
-                  Invalid only ({invalid.length})
-                </label>
-              </div>
-              <Paged key={isFiltered} items={isFiltered ? invalid : all}>
-                {(page) => <TransactionTable ledger={props.ledger} transactions={page} />}
-              </Paged>
-            </section>
-          </>
-        );
-      }}
-    </WindowPage>
-  );
-}
-
-export function Blocks(props: WindowProps) {
-  const timeOf = ({ time, transactions }: DescribedBlock) => time ?? transactions[0]?.time;
-  const row = (block: DescribedBlock) => [
-    <>
-      <BlockLink ledger={props.ledger} number={block.number} />{" "}
-      {block.lastConfig === block.number && <span class="tag">configuration</span>}
-    </>,
-    <Hash key="hash" value={block.hash} />,
-    <Time key="time" value={timeOf(block)} />,
-    block.transactionCount,
-    block.transactions.filter(({ isValid }) => !isValid).length,
-  ];
-  return (
-    <WindowPage {...props} page="blocks">
-      {({ blocks }) => (
-        <>
-          <Timeline
-            title="Blocks over time"
-            blocks={blocks}
-            events={blocks.map((one) => ({ time: timeOf(one), isValid: true }))}
-          />
-          <Section title={`Blocks (${blocks.length})`}>
-            <Paged items={blocks}>
-              {(page) => (
-                <Table
-                  head={["Block", "Hash", "Time (UTC)", "Transactions", "Invalid"]}
-                  rows={page.map(row)}
-                />
-              )}
-            </Paged>
-          </Section>
-        </>
-      )}
-    </WindowPage>
-  );
-}
-
 export function Configuration({ ledger }: { ledger: string }) {
   return (
     <>
@@ -233,7 +77,8 @@ export function Configuration({ ledger }: { ledger: string }) {
 }
 
 export function Block({ ledger, number, from }: Parameters<Api["block"]>[0]) {
-  const at = Number(number);
+  const [at, first] = [Number(number), Number(from)];
+  const query = useApi("block", { ledger, number, from });
   return (
     <>
       <div class="toolbar">
@@ -242,14 +87,10 @@ export function Block({ ledger, number, from }: Parameters<Api["block"]>[0]) {
         </h1>
         <nav aria-label="Blocks">
           {at > 0 && <a href={link("block", ledger, at - 1)}>← Previous</a>}
-          <a href={link("block", ledger, at + 1)}>Next →</a>
+          {at < (query.data?.latest ?? 0) && <a href={link("block", ledger, at + 1)}>Next →</a>}
         </nav>
       </div>
-      <Loaded
-        query={useApi("block", { ledger, number, from })}
-        loading="Reading the block…"
-        missing="The ledger has no such block."
-      >
+      <Loaded query={query} loading="Reading the block…" missing="The ledger has no such block.">
         {(block) => {
           const { hash, previousHash, dataHash, time, lastConfig, transactionCount } = block;
           return (
@@ -260,11 +101,16 @@ export function Block({ ledger, number, from }: Parameters<Api["block"]>[0]) {
               ) : (
                 <Section title={`Transactions (${transactionCount})`}>
                   <TransactionTable ledger={ledger} transactions={transactionsIn(block)} />
-                  <Pager
-                    from={Number(from)}
-                    total={transactionCount}
-                    onMove={(to) => location.assign(link("block", ledger, at, to))}
-                  />
+                  <nav class="pages" aria-label="Rows">
+                    {first > 0 && (
+                      <a href={link("block", ledger, at, Math.max(0, first - pageSize))}>
+                        ← Earlier transactions
+                      </a>
+                    )}
+                    {first + pageSize < transactionCount && (
+                      <a href={link("block", ledger, at, first + pageSize)}>Later transactions →</a>
+                    )}
+                  </nav>
                 </Section>
               )}
             </>
@@ -303,17 +149,16 @@ export const Transaction = (position: Position) => (
   </>
 );
 
-export const FoundTransaction = ({ id }: { id: string }) => (
-  <Loaded
-    query={useApi("search", { id })}
-    loading="Searching the ledgers…"
-    missing="No ledger has this transaction."
-  >
-    {({ ledger, block, fields }) => (
-      <>
-        <TransactionTitle ledger={ledger} number={String(block)} />
-        <DetailSections ledger={ledger} details={fields} />
-      </>
-    )}
-  </Loaded>
-);
+/** Opens the transaction at its position, so that the address names its ledger. */
+export function FoundTransaction({ id }: { id: string }) {
+  const query = useApi("search", { id });
+  const { data } = query;
+  useEffect(() => {
+    if (data) location.replace(link("tx", data.ledger, data.block, data.index));
+  }, [data]);
+  return (
+    <Loaded query={query} loading="Searching the ledgers…" missing="No ledger has this transaction.">
+      {() => null}
+    </Loaded>
+  );
+}

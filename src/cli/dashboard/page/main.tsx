@@ -2,20 +2,13 @@ import { render } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { Api } from "../api.js";
 import { Empty, Loaded, link, takeToken, useApi } from "./data.js";
-import {
-  Block,
-  Blocks,
-  Configuration,
-  FoundTransaction,
-  nameOf,
-  Transaction,
-  Transactions,
-} from "./ledger.js";
+import { titleOf } from "./details.js";
+import { Block, Configuration, FoundTransaction, nameOf, Transaction } from "./ledger.js";
+import { Blocks, Transactions } from "./lists.js";
 import { Mark, Overview, verdictOf } from "./overview.js";
 
 /** Returns the parts of the address's fragment, e.g. `block`, a ledger and a number. */
 function readRoute(): string[] {
-  takeToken();
   try {
     return location.hash.slice(2).split("/").map(decodeURIComponent);
   } catch {
@@ -24,18 +17,31 @@ function readRoute(): string[] {
 }
 
 function App({ network }: { network: ReturnType<Api["network"]> }) {
-  const [[page = "", subject = "", number, index = "0"], setRoute] = useState(readRoute);
+  // A visit of the same address, as by a repeated search, loads its page again.
+  const [{ route, visit }, setVisit] = useState({ route: readRoute(), visit: 0 });
+  const [page = "", subject = "", number, index] = route;
   const status = useApi("status", {}, 10_000);
   const main = useRef<HTMLElement>(null);
   useEffect(() => {
-    document.title = `${network.stack} · consortium`;
-    addEventListener("hashchange", () => {
-      setRoute(readRoute());
+    const onVisit = () => {
+      setVisit((last) => ({ route: readRoute(), visit: last.visit + 1 }));
       main.current?.focus({ preventScroll: true });
       scrollTo(0, 0);
-    });
-  }, [network]);
+    };
+    addEventListener("hashchange", onVisit);
+    return () => removeEventListener("hashchange", onVisit);
+  }, []);
   const ledger = network.ledgers.includes(subject) ? subject : undefined;
+  const searched = useRef(network.ledgers[0] ?? "");
+  searched.current = ledger ?? searched.current;
+  useEffect(() => {
+    const about = [titleOf(page.replace(/^tx$/, "transaction in block") || "overview"), number]
+      .join(" ")
+      .trim();
+    document.title = [about, ledger && nameOf(ledger), network.stack, "consortium"]
+      .filter(Boolean)
+      .join(" · ");
+  }, [page, number, ledger, network.stack]);
   const [level, verdict] = status.error
     ? (["warn", "Unknown"] as const)
     : status.data
@@ -47,12 +53,13 @@ function App({ network }: { network: ReturnType<Api["network"]> }) {
         {(report) => <Overview report={report} network={network} />}
       </Loaded>
     ),
-    transactions: () => <Transactions ledger={subject} last={number} />,
+    transactions: () => <Transactions page="transactions" ledger={subject} last={number} index={index} />,
+    invalid: () => <Transactions page="invalid" ledger={subject} last={number} index={index} />,
     blocks: () => <Blocks ledger={subject} last={number} />,
     configuration: () => <Configuration ledger={subject} />,
-    block: () => <Block ledger={subject} number={number ?? ""} from={index} />,
-    tx: () => <Transaction ledger={subject} number={number ?? ""} index={index} />,
-    search: () => <FoundTransaction id={subject} />,
+    block: () => <Block key={visit} ledger={subject} number={number ?? ""} from={index ?? "0"} />,
+    tx: () => <Transaction ledger={subject} number={number ?? ""} index={index ?? "0"} />,
+    search: () => <FoundTransaction key={visit} id={subject} />,
   };
   return (
     <>
@@ -70,7 +77,7 @@ function App({ network }: { network: ReturnType<Api["network"]> }) {
             </a>
           ))}
         </nav>
-        {network.ledgers.length > 0 && <Search ledger={ledger ?? network.ledgers[0] ?? ""} />}
+        {network.ledgers.length > 0 && <Search ledger={searched.current} />}
         <span class="verdict">
           <span role="status">
             {level && <Mark level={level} />} {verdict ?? "Checking…"}
@@ -99,7 +106,10 @@ function Search({ ledger }: { ledger: string }) {
   const submit = (event: Event) => {
     event.preventDefault();
     const text = input.current?.value.trim() ?? "";
-    if (text) location.hash = /^\d{1,15}$/.test(text) ? link("block", ledger, text) : link("search", text);
+    if (!text) return;
+    const address = /^\d{1,15}$/.test(text) ? link("block", ledger, text) : link("search", text);
+    if (address === location.hash) dispatchEvent(new HashChangeEvent("hashchange"));
+    else location.hash = address;
   };
   const hint = `Transaction ID, or block of ${nameOf(ledger)}`;
   return (
@@ -118,12 +128,19 @@ function Search({ ledger }: { ledger: string }) {
 }
 
 function Root() {
-  return (
-    <Loaded query={useApi("network", {})} loading="Loading…">
-      {(network) => <App network={network} />}
+  const network = useApi("network", {}, 10_000);
+  const { data } = network;
+  // A failed refresh must not replace the page, which reports that failure itself.
+  return data ? (
+    <App network={data} />
+  ) : (
+    <Loaded query={network} loading="Loading…">
+      {() => null}
     </Loaded>
   );
 }
 
 takeToken();
+// A link that is pasted into an open tab changes only the fragment.
+addEventListener("hashchange", () => takeToken() && location.reload());
 render(<Root />, document.body);

@@ -120,16 +120,29 @@ function QuorumTile(props: StatusReport["quorums"][number] & { services: readonl
   );
 }
 
-function Alarms({ findings, alarms, skippedChecks, hibernated }: StatusReport) {
+/** Keeps a command's options on one line. */
+const Words = ({ text }: { text: string }) =>
+  text.split(/( --[\w-]+)/).map((part, index) =>
+    index % 2
+      ? [
+          " ",
+          <span key={index} class="nowrap">
+            {part.trim()}
+          </span>,
+        ]
+      : part,
+  );
+
+function Alarms({ findings, alarms, skippedChecks, hibernated, next = [] }: StatusReport) {
   const rows = findings
     .toSorted((a, b) => Number(b.level === "bad") - Number(a.level === "bad"))
     .map(({ level, subject, message, alarm = "" }) => [
       <Mark key="level" level={level} />,
       <code key="alarm">{alarm}</code>,
       subject,
-      message,
+      <Words key="message" text={message} />,
       <span key="action" title={alarms[alarm]?.cause}>
-        {alarms[alarm]?.action}
+        <Words text={alarms[alarm]?.action ?? ""} />
       </span>,
     ]);
   return (
@@ -144,6 +157,11 @@ function Alarms({ findings, alarms, skippedChecks, hibernated }: StatusReport) {
       ) : (
         <Empty>No alarms.</Empty>
       )}
+      {next.map((command) => (
+        <p key={command}>
+          Next: <code class="command">{command}</code>
+        </p>
+      ))}
       {skippedChecks.length > 0 && <p class="muted">Not checked: {skippedChecks.join("; ")}.</p>}
     </>
   );

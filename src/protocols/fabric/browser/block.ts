@@ -8,6 +8,7 @@ import { hasValidDataHash, headerBytes, lastConfigIn } from "../blocks/block.js"
 import { policyEntry } from "../blocks/changes/config-diff.js";
 import { create } from "../blocks/message.js";
 import { bytesAt, decoder, pair, type Schema } from "../blocks/wire.js";
+import { causeOf } from "./conflict.js";
 import { describeLifecycleCall, identityText } from "./governance.js";
 
 const nameIn = (names: object, code: number) =>
@@ -66,11 +67,14 @@ export function describeBlock(
     transactionCount: envelopes.length,
     transactions: selected.map(([index, envelope]) => {
       const status = validationName(codes?.[index] ?? peer.TxValidationCode.NOT_VALIDATED);
+      const { details, ...content } = describeEnvelope(limitedReader(share), envelope, depth);
+      const cause = depth === "details" && causeOf(status);
       return {
         index,
         status,
         isValid: status === "VALID",
-        ...describeEnvelope(limitedReader(share), envelope, depth),
+        ...content,
+        details: { ...(cause && { cause }), ...details },
       };
     }),
   };

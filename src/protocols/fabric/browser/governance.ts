@@ -106,6 +106,7 @@ export function describeChannel(
     configBlock: number,
     consensus: ordering.type,
     orderers: ordering.endpoints,
+    batch: ordering.batch,
     members: groupsIn(root).map(({ mspId, section, group: own }) => ({
       msp: mspId,
       role: section === "Orderer" ? "ordering" : "application",

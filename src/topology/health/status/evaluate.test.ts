@@ -252,6 +252,16 @@ test("a listening chaincode is healthy only if it responds to calls, not if that
     message: problem,
     skippedChecks: [],
   });
+  const peer = "peer0.org1.example.com";
+  const stopped = { container: { status: "exited", restarts: 0 } };
+  const health = {
+    rules: peerRules,
+    members: { [peer]: { ...stopped, serves: false, heights: {} } },
+  } as Health;
+  const quorums = [{ name: "peers-Org1", quorum: { members: [{ name: peer }] }, health }];
+  expect(evaluated({ unanswered: { [service]: problem }, quorums }).message).toBe(
+    `cannot be checked while ${peer} is not running`,
+  );
   expect(evaluated({ failedQueries: ["whether it answers"] })).toEqual({
     healthy: false,
     message: "listening",

@@ -89,6 +89,10 @@ function evaluateService(
   const cannotWrite = observed.quorums.some(({ health }) => health.members[service.name]?.writeFailure);
   const waiting = observed.waiting?.[service.name];
   if (waiting) return { level: "warn", message: waiting };
+  // Without a probe of its own, it is called through that node, whose alarm has the remedy.
+  const isCalled = !traitsOf(service.role).asked && service.name in observed.unanswered;
+  if (isCalled && service.belongsTo && isDown(service.belongsTo, observed))
+    return { level: "warn", message: `cannot be checked while ${service.belongsTo} is not running` };
   const notReadyReason = notReadyReasonOf(service, observed);
   if (notReadyReason !== undefined)
     return observed.quorums.some(
@@ -109,6 +113,9 @@ function evaluateService(
     };
   return { level: "good", message: partOf(service, observed) };
 }
+
+const isDown = (member: string, { quorums }: Observation) =>
+  quorums.some(({ health }) => ["exited", "absent"].includes(health.members[member]?.container.status ?? ""));
 
 /** Checks whether the container is running, restarting or paused. */
 function runs({ status }: ObservedContainer): boolean {
