@@ -47,7 +47,8 @@ const block = {
   })),
 };
 
-const growing = { latest: 120, isCommitted: true };
+const growing = { latest: 120, isCommitted: true, added: [] as string[] };
+const nextCommand = "npx consortium service start orderer0.example.com --stack prod";
 
 /** A block with two transactions. Only one of block 3 is invalid. */
 const small = (number: number) => ({
@@ -70,7 +71,7 @@ const source: DashboardSource = {
     owners: Object.fromEntries(
       services.map(({ service }) => [service, /org\d/.exec(service)?.[0] ?? "Orderers"]),
     ),
-    ledgers: ["fabric/trade", "fabric/growing"],
+    ledgers: ["fabric/trade", "fabric/growing", ...growing.added],
   }),
   status: async () => ({
     stack: "prod",
@@ -79,6 +80,7 @@ const source: DashboardSource = {
     services,
     heights: {},
     skippedChecks: [],
+    next: [nextCommand],
     certificates: [],
     disks: [],
     alarms: { unreachable: { cause: "down", action: "run npx consortium check" } },
@@ -88,19 +90,16 @@ const source: DashboardSource = {
     ],
     findings: [{ level: "bad", subject: "s18", message: hostilePayload, alarm: "unreachable" }],
   }),
-  async window({ ledger, last }) {
+  async window({ ledger, last, only }) {
     if (ledger === "fabric/trade") return { node: "peer0", latest: 900, blocks: [block] };
     // Each query finds a new block, and ends early, as on a slow peer.
-    const newest = Number(last ?? ++growing.latest);
+    const newest = only === "invalid" ? 3 : Number(last ?? ++growing.latest);
     const blocks = Array.from({ length: Math.min(newest + 1, 14 + (newest % 30)) }, (_, age) =>
       small(newest - age),
     );
-    return {
-      node: "peer0",
-      latest: growing.latest,
-      blocks,
-      olderInvalid: newest - blocks.length >= 3 ? 3 : undefined,
-    };
+    // The count ends only after the first page was sent, so that page cannot name block 3.
+    const older = newest - blocks.length;
+    return { node: "peer0", latest: growing.latest, blocks, olderInvalid: older < 0 ? undefined : older };
   },
   totals: async () => ({
     sender: "organisation",
@@ -162,6 +161,8 @@ describe.skipIf(!hasChromium)("the page", { timeout: 180_000 }, () => {
         expect.stringContaining("Remedy"),
         expect.stringContaining(hostilePayload),
       ]);
+      await page.getByText(nextCommand).click();
+      expect(await page.evaluate("getSelection().toString()")).toBe(nextCommand);
       await page.screenshot({ path: cachePath("dashboard-50.png"), fullPage: true });
 
       const text = await findTransaction(page, id);
@@ -245,6 +246,13 @@ describe.skipIf(!hasChromium)("the page", { timeout: 180_000 }, () => {
       await page.keyboard.press("Enter");
       await page.getByRole("link", { name: "Later transactions" }).waitFor();
       expect(await page.getByRole("link", { name: "Next" }).count()).toBe(0);
+    }));
+
+  test("links to a new channel without a reload", () =>
+    withPage(served.url, async (page) => {
+      await page.getByRole("link", { name: "trade" }).waitFor();
+      growing.added = ["fabric/audit"];
+      await page.getByRole("link", { name: "audit" }).waitFor();
     }));
 
   test("says how to get a token, and accepts the pasted address", () =>

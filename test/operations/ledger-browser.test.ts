@@ -4,6 +4,7 @@ import { createHash, randomBytes } from "node:crypto";
 import { common, ledger, peer } from "@hyperledger/fabric-protos";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { asAnyMember, readDescribed } from "../../src/operations/fabric/blocks.js";
+import { LedgerCount } from "../../src/operations/inspect/ledger-totals.js";
 import { readWindow } from "../../src/operations/inspect/ledger-window.js";
 import { configEnvelope } from "../../src/protocols/fabric/blocks/envelope.js";
 import { applyUpdate } from "../../src/protocols/fabric/blocks/history.js";
@@ -44,8 +45,9 @@ function transaction(
   name: string,
   args: (string | Uint8Array)[],
   rwset: Uint8Array = Buffer.of(),
+  creator = org1.admin,
 ) {
-  const proposal = proposalOf({ channel: "trade", chaincode, function: name, args }, org1.admin, {
+  const proposal = proposalOf({ channel: "trade", chaincode, function: name, args }, creator, {
     ...origin,
     nonce: randomBytes(24),
   });
@@ -59,8 +61,8 @@ function transaction(
   const payload = encode(peer.ProposalResponsePayload, { extension$: action });
   const response = create(peer.ProposalResponse, { payload, endorsement: new peer.Endorsement() });
   return signLocally(
-    org1.admin,
-    transactionOf(signLocally(org1.admin, proposal), [response]) ?? expect.unreachable(),
+    creator,
+    transactionOf(signLocally(creator, proposal), [response]) ?? expect.unreachable(),
   );
 }
 
@@ -90,7 +92,7 @@ test("a conflict shows the versions that it read, next to a malformed transactio
           { key: "A", versionBlock: 3, versionIndex: 2 },
           { key: "new", versionBlock: null },
         ],
-        rangeReads: [{ startKey: "a", endKey: "c" }],
+        rangeReads: [{ startKey: "a", endKey: "c", includesEndKey: true }],
       },
     },
     { status: "BAD_PAYLOAD", details: { problem: "malformed" } },
@@ -126,7 +128,7 @@ const writing = (...keys: string[]) =>
     encode(kvrwset.KVRWSet, { writesList: keys.map((key) => create(kvrwset.KVWrite, { key })) }),
   );
 
-/** It has read the version of A and B that block 0 wrote, the missing key C, and the range from m to p. */
+/** It has read the version of A and B that block 0 wrote, the missing key C, and the range from m up to, but without, p. */
 const loser = transaction(
   "mycc",
   "move",
@@ -136,7 +138,9 @@ const loser = transaction(
       ...["A", "B"].map((key) => create(kvrwset.KVRead, { key, version: new kvrwset.Version() })),
       create(kvrwset.KVRead, { key: "C" }),
     ],
-    rangeQueriesInfoList: [create(kvrwset.RangeQueryInfo, { startKey: "m", endKey: "p" })],
+    rangeQueriesInfoList: [
+      create(kvrwset.RangeQueryInfo, { startKey: "m", endKey: "p", itrExhausted: true }),
+    ],
   }),
 );
 
@@ -152,7 +156,7 @@ test.each([
     inBlock: 1,
   },
   { given: "a new key", earlier: writing("C"), own: writing("n"), key: "C", inBlock: 1 },
-  { given: "a range", earlier: writing("n"), own: writing("q"), codes: [0, 12], key: "n", inBlock: 1 },
+  { given: "a range", earlier: writing("n"), own: writing("p"), codes: [0, 12], key: "n", inBlock: 1 },
   { given: "no block", earlier: writing("X"), own: writing("X"), key: undefined, inBlock: 0 },
 ])("the winner of a conflict is found in $given", async ({ earlier, own, codes = [0, 11], key, inBlock }) => {
   const blocks = [
@@ -308,6 +312,34 @@ test("a channel's members and policies include those of partners", () => {
   expect(policies).toContainEqual({
     path: "/Channel/Application/PartnerMSP/Admins",
     rule: "1 of (PartnerMSP.admin)",
+  });
+});
+
+test("a channel's configuration has its batch settings", () => {
+  expect(describeChannel(genesis, new Map()).batch).toMatchObject({ maxMessageCount: expect.any(Number) });
+});
+
+test("the totals include a partner's transactions, and no sender for the configuration", async () => {
+  const sent = [org1, partner, partner].map(({ admin }) =>
+    transaction("mycc", "move", [], Buffer.of(), admin),
+  );
+  // A peer marks block 0 as valid when it joins.
+  const joined = blockOf(0, common.Block.deserializeBinary(genesis).getData()?.getDataList_asU8() ?? []);
+  const blocks = [joined, blockOf(1, sent, [0, 0, 11])];
+  const peerLedger = { channel: "trade", block: async (key: number | string) => blocks[Number(key)] };
+  const count = new LedgerCount();
+  await count.advance(
+    { node: "peer0", latest: 1, read: (number, selection) => readDescribed(peerLedger, number, selection) },
+    new AbortController().signal,
+  );
+  expect(count.totals).toMatchObject({
+    transactions: 4,
+    invalid: 1,
+    withoutSender: 1,
+    senders: [
+      ["PartnerMSP", 2],
+      ["Org1MSP", 1],
+    ],
   });
 });
 

@@ -12,8 +12,15 @@ export interface Api {
     readonly ledgers: readonly string[];
   };
   status(query: Record<string, never>): StatusReport & { readonly checkedAt: string };
-  /** @param query.last default: the latest block */
-  window(query: { readonly ledger: string; readonly last?: string }): LedgerWindow & {
+  /**
+   * @param query.last default: the latest block
+   * @param query.only starts at the newest block up to `last` that may have an invalid transaction
+   */
+  window(query: {
+    readonly ledger: string;
+    readonly last?: string;
+    readonly only?: "invalid";
+  }): LedgerWindow & {
     /** The newest block before these that may have an invalid transaction. Absent if none has. */
     readonly olderInvalid?: number | undefined;
   };

@@ -100,15 +100,16 @@ export function stackSource(stack: StackRef, closed = new AbortController().sign
       const { stackRef, plan } = await load();
       return { ...(await collectStatus(stackRef, plan, plan.services)), checkedAt: new Date().toISOString() };
     }),
-    async window({ ledger, last }) {
+    async window({ ledger, last, only }) {
       const { id, withBlocks } = await open(ledger);
-      const request = { last: last === undefined ? last : parseNumber(last), known: listed.get(id) ?? [] };
+      const { count } = counterOf(id);
+      let start = last === undefined ? last : parseNumber(last);
+      // The count may have advanced since the link to this page was shown.
+      if (only === "invalid" && start !== undefined) start = count.invalidBefore(start + 1) ?? start;
+      const request = { last: start, known: listed.get(id) ?? [] };
       const window = await withBlocks((source) => readWindow(request, source));
       listed.set(id, window.blocks);
-      return {
-        ...window,
-        olderInvalid: counterOf(id).count.invalidBefore(window.blocks.at(-1)?.number ?? 0),
-      };
+      return { ...window, olderInvalid: count.invalidBefore(window.blocks.at(-1)?.number ?? 0) };
     },
     async totals({ ledger }) {
       const { id, reader } = await open(ledger);

@@ -2,7 +2,7 @@
 
 import type { Page } from "playwright-core";
 import { cachePath } from "../../../src/runtime/checkout.js";
-import { findTransaction, hasChromium, withDashboard } from "../../support/browser.js";
+import { hasChromium, withDashboard } from "../../support/browser.js";
 import { GatewayPeer, peersOf } from "../../support/load/gateway-peer.js";
 import type { EnvironmentName } from "../environments.js";
 import { userOf } from "../random/invariants.js";
@@ -77,7 +77,9 @@ async function browse(stage: ScenarioContext, peer: GatewayPeer, name: string): 
     const lost = page.getByRole("region", { name: "Conflict" });
     findings.expectOutput(await lost.innerText(), `Key\nA\nWinning transaction\n${winner}`);
     await page.screenshot({ path: cachePath("dashboard-conflict.png") });
-    findings.expectOutput(await findTransaction(page, winner), "VALID");
+    await lost.getByRole("link", { name: winner }).click();
+    await page.getByRole("definition").getByText("VALID", { exact: true }).waitFor();
+    findings.expectOutput(await page.getByRole("main").innerText(), `ID\n${winner}`);
   });
 }
 

@@ -16,8 +16,8 @@ interface ListProps {
   last: string | undefined;
 }
 
-const useWindow = ({ ledger, last }: ListProps): Query<Window> =>
-  useApi("window", last ? { ledger, last } : { ledger }, last ? undefined : 10_000);
+const useWindow = ({ ledger, last }: ListProps, filter: { only?: "invalid" }): Query<Window> =>
+  useApi("window", last ? { ledger, last, ...filter } : { ledger }, last ? undefined : 10_000);
 
 /** Surrounds a list with its links, and states which blocks it covers. */
 function Listed(props: {
@@ -48,8 +48,8 @@ export function Transactions(
   props: ListProps & { page: "transactions" | "invalid"; index: string | undefined },
 ) {
   const { page, ledger, last, index } = props;
-  const query = useWindow(props);
   const isFiltered = page === "invalid";
+  const query = useWindow(props, isFiltered ? { only: "invalid" } : {});
   const position = [last ?? [], index ?? []].flat();
   const list = (window: Window) => {
     const matching = window.blocks
@@ -80,7 +80,11 @@ export function Transactions(
         {shown.length > 0 ? (
           <TransactionTable ledger={ledger} transactions={shown} />
         ) : (
-          <Empty>None in these blocks. {older.length > 0 && "Older blocks may have some."}</Empty>
+          <Empty>
+            {older.length > 0
+              ? "None in these blocks. Older blocks may have some."
+              : "None in these or any older blocks."}
+          </Empty>
         )}
       </Listed>
     );
@@ -163,7 +167,7 @@ export function Blocks(props: ListProps) {
   return (
     <>
       <Tabs ledger={ledger} page="blocks" />
-      <Loaded query={useWindow(props)} loading="Reading blocks…">
+      <Loaded query={useWindow(props, {})} loading="Reading blocks…">
         {list}
       </Loaded>
     </>

@@ -211,7 +211,7 @@ function readWriteSets(read: Reader, results: Uint8Array) {
     chaincode: clipped(one.getNamespace(), 256),
     set: read(
       kvrwset.KVRWSet,
-      { 1: [keyRead], 2: [pair], 3: [keyWrite], 4: [metadataWrite] },
+      { 1: [keyRead], 2: [{ ...pair, 3: "bool" }], 3: [keyWrite], 4: [metadataWrite] },
       one.getRwset_asU8(),
     ),
   }));
@@ -230,9 +230,13 @@ function readWriteSets(read: Reader, results: Uint8Array) {
       set.getReadsList().map((one) => ({ chaincode, key: one.getKey(), ...versionOf(one.getVersion()) })),
     ),
     rangeReads: open.flatMap(({ chaincode, set }) =>
-      set
-        .getRangeQueriesInfoList()
-        .map((one) => ({ chaincode, startKey: one.getStartKey(), endKey: one.getEndKey() })),
+      set.getRangeQueriesInfoList().map((one) => ({
+        chaincode,
+        startKey: one.getStartKey(),
+        endKey: one.getEndKey(),
+        // If the chaincode stopped early, the end key is the last one that it read.
+        includesEndKey: !one.getItrExhausted(),
+      })),
     ),
     writes: open.flatMap(({ chaincode, set }) =>
       set.getWritesList().map((one) => ({

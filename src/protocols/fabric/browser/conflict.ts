@@ -25,6 +25,7 @@ interface KeyRow {
   readonly keyHash?: string;
   readonly startKey?: string;
   readonly endKey?: string;
+  readonly includesEndKey?: boolean;
   readonly versionBlock?: number | null;
   readonly versionIndex?: number | null;
 }
@@ -47,8 +48,10 @@ export function conflictFinder(loser: DescribedTransaction, ownBlock: number) {
   const ranges = rowsOf(loser, "rangeReads");
   const isInRange = ({ chaincode, key = "" }: KeyRow) =>
     ranges.some(
-      ({ startKey = "", endKey, ...range }) =>
-        range.chaincode === chaincode && key >= startKey && (!endKey || key <= endKey),
+      ({ startKey = "", endKey, includesEndKey, ...range }) =>
+        range.chaincode === chaincode &&
+        key >= startKey &&
+        (!endKey || key < endKey || (includesEndKey && key === endKey)),
     );
   return ({ number, transactions }: Pick<DescribedBlock, "number" | "transactions">): Details | undefined => {
     for (const winner of transactions.toReversed()) {
