@@ -1,6 +1,6 @@
 import { createReadStream } from "node:fs";
 import { availableParallelism, totalmem } from "node:os";
-import { loadPlan } from "../../src/operations/stack/stack-ref.js";
+import { openStack } from "../../src/operations/stack/open.js";
 import { cachePath, checkoutPath, root } from "../../src/runtime/checkout.js";
 import { inParallel } from "../../src/runtime/in-parallel.js";
 import type { Plan } from "../../src/topology/plan/model/plan.js";
@@ -85,7 +85,12 @@ export async function createBenchEnvironment(
   const node = servers === "4-fisco" ? { node: await inspectNodeImage(nodeArchive, first ?? "") } : {};
   const name = stackOf(servers);
   const file = `dev/bench/stack-${servers}.yaml`;
-  const plan = await loadPlan({ stack: name, label: name, file: checkoutPath(file), folder: root });
+  const { plan } = await openStack({
+    stack: name,
+    label: name,
+    file: checkoutPath(file),
+    folder: root,
+  }).desired();
   const old = await LabStack.create(name, file);
   // An interrupted run leaves the stack locked. Releasing the lock is safe, because the hosts have been recreated.
   await old.pulumi("cancel", "--yes", name);

@@ -1,6 +1,6 @@
 /** Measures the memory of monitoring under load, and the dashboard's time to open a block at two heights. */
 import { stackSource } from "../../src/cli/dashboard/source.js";
-import { resolveStack } from "../../src/operations/stack/stack-ref.js";
+import { resolveStack } from "../../src/operations/stack/locate.js";
 import { onHost } from "../../test/e2e/support/hosts.js";
 import { Findings } from "../../test/faults/result.js";
 import { withMonitoring } from "../../test/faults/scenarios/monitoring-steps.js";

@@ -4,7 +4,7 @@ import { statSync, watch } from "node:fs";
 import { appendFile, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { parse, stringify } from "yaml";
-import { loadPlan } from "../../src/operations/stack/stack-ref.js";
+import { openStack } from "../../src/operations/stack/open.js";
 import { cachePath, root } from "../../src/runtime/checkout.js";
 import { inParallel } from "../../src/runtime/in-parallel.js";
 import { lastLines, run, tryRun } from "../../src/runtime/process.js";
@@ -79,7 +79,9 @@ export async function createNetworkProject(checkout: string, deployment: Deploym
   await appendFile(project.file, stringify({ config }));
   const { file, folder } = project;
   if (deployment.images === "preloaded")
-    await loadImages({ plan: await loadPlan({ stack: "bench", label: "bench", file, folder }) });
+    await loadImages({
+      plan: (await openStack({ stack: "bench", label: "bench", file, folder }).desired()).plan,
+    });
   return project;
 }
 

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { parse } from "yaml";
 import { z } from "zod";
 import type { GenesisSpec } from "../../src/actions/fabric/specs.js";
-import { loadPlan } from "../../src/operations/stack/stack-ref.js";
+import { openStack } from "../../src/operations/stack/open.js";
 import { genesisBlock } from "../../src/protocols/fabric/blocks/index.js";
 import { checkoutPath, root } from "../../src/runtime/checkout.js";
 import { readActions } from "../../src/state/read.js";
@@ -38,7 +38,7 @@ async function compareAt(roundTripMs: number | undefined, runs: number): Promise
   const deployment = { file: "dev/bench/stack-6.yaml", servers: 6, images: "preloaded" } as const;
   const project = await createNetworkProject(root, { ...deployment, ...(roundTripMs && { roundTripMs }) });
   const { file, folder, env, pulumi } = project;
-  const plan = await loadPlan({ stack: "bench", label: "bench", file, folder });
+  const { plan } = await openStack({ stack: "bench", label: "bench", file, folder }).desired();
   const title = `first \`up\`${roundTripMs ? ` with ${roundTripMs} ms` : ""}, s`;
   const measure = async (deploy: () => Promise<unknown>, remove: () => Promise<unknown>) => {
     await loadImages({ plan });

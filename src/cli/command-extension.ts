@@ -6,8 +6,9 @@ import type { CaRotation } from "../config/ca-rotation.js";
 import type { NetworkKey } from "../config/networks.js";
 import { UsageError } from "../operations/errors.js";
 import type { Outcome } from "../operations/outcome.js";
+import { openStack } from "../operations/stack/open.js";
 import { readSettings } from "../operations/stack/project.js";
-import { loadPlan, type StackRef } from "../operations/stack/stack-ref.js";
+import type { StackRef } from "../operations/stack/stack-ref.js";
 import type { CertificateSummary } from "../protocols/formats/certificate-summary.js";
 import type { BlockSource, DescribedBlock, Details, Selection } from "../protocols/ledger.js";
 import type { RotationRefusal } from "../topology/changes/ca-rotation.js";
@@ -220,7 +221,7 @@ export async function extensionsFor<Extension extends CommandExtension>(
   const [first, ...rest] = all.flatMap((one) => (raw[one.key] ? [{ ...one, settings: raw[one.key] }] : []));
   if (first) return [first, ...rest];
   // If the file is unreadable, this reports the reason.
-  await loadPlan(stackRef);
+  (await openStack(stackRef).desired()).plan;
   const supported = all.map(({ title }) => title).join(" or ");
   throw new UsageError(`stack ${stackRef.stack} has no ${supported} network, which this command requires`);
 }

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { resolveStack } from "../operations/stack/stack-ref.js";
+import { resolveStack } from "../operations/stack/locate.js";
 import { root } from "../runtime/checkout.js";
 import * as processes from "../runtime/process.js";
 import { startEarlyExport } from "./early-export.js";

@@ -1,7 +1,7 @@
 /** Starts Pulumi's export of the state while the commands load, which takes about as long. Keep its imports small. */
 
 import { parseArgs } from "node:util";
-import type { EarlyExport } from "../operations/stack/stack-ref.js";
+import type { EarlyExport } from "../operations/stack/state.js";
 import { scaled } from "../runtime/limits.js";
 import { tryRun } from "../runtime/process.js";
 

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import addCompletion from "@bomb.sh/tab/commander";
 import { Command } from "commander";
-import type { EarlyExport } from "../operations/stack/stack-ref.js";
+import type { EarlyExport } from "../operations/stack/state.js";
 import { checkoutPath } from "../runtime/checkout.js";
 import { commandGroups } from "./commands.js";
 import { auditedCommands, register } from "./runner.js";

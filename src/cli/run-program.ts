@@ -5,7 +5,7 @@ import { SignerError } from "../actions/signer-error.js";
 import { renderFindingsAsJson } from "../config/findings.js";
 import { ConfigurationError } from "../config/load.js";
 import { UsageError } from "../operations/errors.js";
-import type { EarlyExport } from "../operations/stack/stack-ref.js";
+import type { EarlyExport } from "../operations/stack/state.js";
 import { quotedText } from "../operations/text/lines.js";
 import { ClusterError } from "../runtime/kubernetes/errors.js";
 import { sanitizeStream } from "../runtime/sanitize-stream.js";

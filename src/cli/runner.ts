@@ -6,17 +6,14 @@ import type { Risk } from "../actions/risks.js";
 import { risks } from "../actions/risks.js";
 import { type CommandContext, withSilences } from "../operations/command-context.js";
 import { UsageError } from "../operations/errors.js";
-import { commandHooks, readQuorumClients } from "../operations/networks.js";
+import { discoveryWatcher, readQuorumClients } from "../operations/networks.js";
 import type { Change, Outcome } from "../operations/outcome.js";
 import { recordEvent } from "../operations/record-event.js";
-import {
-  type EarlyExport,
-  loadDeployedPlan,
-  loadPlan,
-  resolveStack,
-  resolveStackFile,
-  type StackRef,
-} from "../operations/stack/stack-ref.js";
+import { resolveStack, resolveStackFile } from "../operations/stack/locate.js";
+import { openStack } from "../operations/stack/open.js";
+import type { StackRef } from "../operations/stack/stack-ref.js";
+import type { EarlyExport } from "../operations/stack/state.js";
+import { StateCache } from "../operations/stack/state-cache.js";
 import { operationsOf } from "../operations/target.js";
 import { quotedText } from "../operations/text/lines.js";
 import { paintFor, table } from "../operations/text/table.js";
@@ -26,6 +23,7 @@ import { inScope, logProgress, logToStderr } from "../runtime/scope.js";
 import { CommandPool } from "../runtime/ssh/command-pool.js";
 import { messageOf } from "../runtime/ssh/errors.js";
 import { reportingWaits } from "../runtime/waiting.js";
+import type { Plan } from "../topology/plan/model/plan.js";
 import type { AnyCommand, CliCommand } from "./command.js";
 import { createPrompt } from "./output/prompt.js";
 import { explainSystemError } from "./system-error.js";
@@ -155,9 +153,10 @@ async function execute(
     return status;
   };
   if (declared.needs === "nothing") return complete(await declared.run(invocation, ...args), {});
+  const selected = { ...options, cache: new StateCache() };
   const stackRef = await (declared.needs === "stack file"
-    ? resolveStackFile(options)
-    : resolveStack(options, early));
+    ? resolveStackFile(selected)
+    : resolveStack(selected, early));
   if (!stackRef.applied && existsSync(stackRef.file)) requireReadable(stackRef.file);
   // Its updates would run without settings.
   if (declared.dryRun && stackRef.applied?.origin === "another file")
@@ -168,8 +167,9 @@ async function execute(
     return complete(await declared.run({ ...invocation, stackRef }, ...args), { stackRef });
   const work = async (context: CommandContext) =>
     complete(await declared.run({ ...invocation, stackRef, context }, ...args), { stackRef, context });
-  if (declared.needs === "plan") return withPlanContext(stackRef, work);
-  return withCommandContext(stackRef, work, declared.needs === "connections" ? loadPlan : loadDeployedPlan);
+  const stack = openStack(stackRef);
+  const plan = declared.needs === "deployed plan" ? await stack.deployed() : (await stack.desired()).plan;
+  return declared.needs === "plan" ? withPlanContext(plan, work) : withCommandContext(stackRef, plan, work);
 }
 
 /** Fails early, because an unreadable file would otherwise get the exit status of an invalid one. */
@@ -191,6 +191,8 @@ async function applyChange(
 ): Promise<Outcome> {
   let outcome: Outcome = {};
   const apply = async () => {
+    // The state may have changed during the prompt, and the change may write it.
+    stackRef?.cache?.end();
     outcome = await asCommand(auditName, () => change.apply()).catch((error: unknown) => {
       if (!change.onError) throw error;
       return { ...change.onError(messageOf(error)), status: 1 };
@@ -205,7 +207,7 @@ async function applyChange(
   await recordEvent(stackRef, entry, async (time) => {
     if (!kind) return apply();
     const share = async () =>
-      shareEvent(recordLocationOf(context?.plan ?? (await loadDeployedPlan(stackRef, () => {}))), {
+      shareEvent(recordLocationOf(context?.plan ?? (await openStack(stackRef).deployed(() => {}))), {
         kind,
         time,
         ...entry,
@@ -249,32 +251,24 @@ async function confirm({
 /**
  * Runs `work` with connections to a stack's servers, then closes them. Does not run a Pulumi program. Client
  * certificates, if members require them, are read from the stack outputs.
- * @throws ConfigurationError for an invalid stack file, UsageError when required outputs cannot be read.
+ * @throws UsageError when required outputs cannot be read.
  */
 export async function withCommandContext<T>(
   stackRef: StackRef,
+  plan: Plan,
   work: (context: CommandContext) => Promise<T>,
-  load: typeof loadPlan = loadPlan,
 ): Promise<T> {
-  const plan = await load(stackRef);
   await operationsOf(plan).requireOwnership();
   const clients = await readQuorumClients(plan, stackRef);
   return ConnectionPool.during((connections) => {
     const runtime = createRuntime(connections);
-    const watchDiscovery: CommandContext["watchDiscovery"] = (member) =>
-      Promise.all(
-        commandHooks.map((hooks) => hooks.members?.watchDiscovery(member, plan, stackRef, runtime)),
-      );
+    const watchDiscovery = discoveryWatcher(stackRef, { plan, runtime });
     return withSilences({ plan, connections, runtime, clients, watchDiscovery }, work);
   });
 }
 
 /** Like {@link withCommandContext}, but requires neither ownership nor outputs, and gives up on a server soon. */
-async function withPlanContext<T>(
-  stackRef: StackRef,
-  work: (context: CommandContext) => Promise<T>,
-): Promise<T> {
-  const plan = await loadPlan(stackRef);
+function withPlanContext<T>(plan: Plan, work: (context: CommandContext) => Promise<T>): Promise<T> {
   return ConnectionPool.during(
     (connections) => work({ plan, connections, runtime: createRuntime(connections), clients: {} }),
     interactiveDialPolicy,

@@ -260,7 +260,8 @@ export interface SharedWithPartners {
 export interface MemberLifecycle {
   /** Returns why a service would not fully recover from a restart now. */
   restartObstacle(plan: Plan, status: Status, service: PlannedService): string | undefined;
-  /** Runs before a member restarts. Returns the function that waits until the other nodes have discovered it again. */
+  isDiscoverable(service: PlannedService): boolean;
+  /** Runs before a discoverable member restarts. Returns the function that waits until the other nodes have discovered it again. */
   watchDiscovery(
     member: PlannedService,
     plan: Plan,

@@ -70,7 +70,7 @@ export class Refused extends Error {
 
 /** What an operation is planned with. */
 export interface OperationRequest<Facts = never> {
-  /** Its reads of the state return the one that the runner has read. Use it in `plan` only. */
+  /** Its reads of the state return the one that the runner has read. Use it until a phase changes the state. */
   readonly observed: StackRef;
   readonly stackRef: StackRef;
   readonly context: CommandContext;
@@ -127,6 +127,8 @@ export interface Procedure<Facts = never, Kind extends OperationKind = Operation
   };
   /** The state whose keys the phases sign with. Default: the current one if a phase has `update`, or else none. */
   readonly signsWith?: StateExport;
+  /** Makes the runner decrypt the state that it reads under the lease. The operation must not print or store that. */
+  readonly readsSecrets?: boolean;
   /** The kinds of entry that it removes: with its first entry, or else after its last phase. */
   readonly ends?: readonly OperationKind[];
   /** The command to run if the cause of a failure cannot be fixed. */

@@ -34,7 +34,7 @@ import type {
 import { cliCommand } from "./operation.js";
 import type { Change, Outcome } from "./outcome.js";
 import type { StackRef } from "./stack/stack-ref.js";
-import { editState, exportState } from "./stack/stack-ref.js";
+import { editState, exportState, withSharedState } from "./stack/state.js";
 import { joinLines, listText, quotedText } from "./text/lines.js";
 
 /** The command that runs an operation. */
@@ -67,9 +67,12 @@ export async function planOperation<Args, Facts>(
   const checks = new Map<string, Promise<unknown>>();
   const once = <T>(key: string, check: () => Promise<T>) =>
     checks.set(key, checks.get(key) ?? check()).get(key) as Promise<T>;
-  const plan = () =>
-    withAccepted(stack, accepted, () => assess(operation, args, { stackRef, context, accepted, once }));
-  const confirmed = await plan();
+  const plan = (source: StackRef) => {
+    const observed = { ...source, state: exportState(source, scaled(60)) };
+    const request = { stackRef, observed, context, accepted, once };
+    return withAccepted(stack, accepted, () => assess(operation, args, request));
+  };
+  const confirmed = await plan(stackRef);
   let { planned } = confirmed;
   const report = (more: Partial<OperationReport>) => ({
     stack: stackRef.stack,
@@ -90,11 +93,11 @@ export async function planOperation<Args, Facts>(
   if (confirmed.refused.length > 0) return refuse(confirmed);
   if (!isProcedure<Facts>(planned)) return { report: report({}) };
 
-  const { audit, lease, confirm, auditName, alternative: lastResort } = planned;
+  const { audit, lease, confirm, auditName, readsSecrets, alternative: lastResort } = planned;
   const leased = new AbortController();
   const progress: Execution["progress"] = {};
   const underLease = async (): Promise<() => Promise<Outcome>> => {
-    const current = await plan();
+    const current = await plan(readsSecrets ? withSharedState(stackRef, scaled(60)) : stackRef);
     const procedure = current.planned;
     planned = procedure;
     if (current.refused.length > 0) return async () => refuse(current);
@@ -153,11 +156,10 @@ const isProcedure = <Facts>(planned: Assessment): planned is Assessment & Proced
 async function assess<Args, Facts>(
   operation: Operation<Args, Facts>,
   args: Args,
-  given: Pick<OperationRequest, "stackRef" | "context" | "accepted" | "once">,
+  given: Pick<OperationRequest, "stackRef" | "observed" | "context" | "accepted" | "once">,
 ) {
-  const { stackRef, context, accepted } = given;
-  const observed = { ...stackRef, state: exportState(stackRef, scaled(60)) };
-  const state = await observed.state.catch((error: unknown) =>
+  const { stackRef, observed, context, accepted } = given;
+  const state = await exportState(observed).catch((error: unknown) =>
     error instanceof StatusError ? Promise.reject(error) : undefined,
   );
   const found = await ConnectionPool.during(
@@ -165,7 +167,7 @@ async function assess<Args, Facts>(
     failFast,
   );
   const journal = found ?? emptyJournal;
-  const request = { ...given, observed, journal, earlier: entryOf<Facts>(journal, operation.kind) };
+  const request = { ...given, journal, earlier: entryOf<Facts>(journal, operation.kind) };
   const refusals: Exclude<Refusal, string>[] = conflictsOf(
     operation.kind,
     unfinishedWork(stackRef, context.plan, state, journal),
@@ -185,7 +187,7 @@ async function assess<Args, Facts>(
     isProcedure(planned) &&
     planned.journal &&
     (planned.resumeAt || !planned.phases[0]?.edit) &&
-    hasPendingOperations(await observed.state)
+    hasPendingOperations(await exportState(observed))
   )
     refusals.push({ message: new StateLockedError().message, next: cliCommand(stackRef, "recover update") });
   const keys =

@@ -32,7 +32,7 @@ const branches = {
   // An error from a cluster is rethrown unchanged, whereas errors from servers are collected.
   "src/operations/command-context.ts": 1,
   // Rejects a cluster stack for commands that support only servers.
-  "src/operations/stack/stack-ref.ts": 1,
+  "src/operations/stack/require-plan.ts": 1,
   // An exited pod was scaled to zero, so waiting for it is pointless.
   "src/actions/gates/probe-service.ts": 1,
   // Only servers have volume markers for services outside a quorum.

@@ -17,7 +17,8 @@ import { parseCapacityOption } from "../../dev/lab/simulated-capacity.js";
 import { submit } from "../../src/actions/fisco/submit.js";
 import { withAccepted } from "../../src/actions/risks.js";
 import type { DriftReport } from "../../src/cli/commands/drift.js";
-import { loadPlan, resolveStack } from "../../src/operations/stack/stack-ref.js";
+import { resolveStack } from "../../src/operations/stack/locate.js";
+import { openStack } from "../../src/operations/stack/open.js";
 import { chainKey } from "../../src/protocols/fisco/keys.js";
 import { membershipCall } from "../../src/protocols/fisco/transactions.js";
 import type { DescribedBlock } from "../../src/protocols/ledger.js";
@@ -64,7 +65,8 @@ function configureRaised(): Promise<void> {
 
 /** Removes the observer with a transaction, as an operator would in the console. @returns the receipt's status */
 async function removeObserver(account: "admin" | "another account"): Promise<number> {
-  const chain = (await loadPlan(await resolveStack({ cwd: stack.folder, stack: stack.name }))).networks.fisco;
+  const chain = (await openStack(await resolveStack({ cwd: stack.folder, stack: stack.name })).desired()).plan
+    .networks.fisco;
   const [first] = chain?.nodes ?? [];
   if (!chain || !first) throw new Error("the stack has no chain");
   const [ca = "", certificate = "", key = "", admin = ""] = await Promise.all(

@@ -13,7 +13,10 @@ import { actions } from "../../src/actions/registry.js";
 import { withAccepted } from "../../src/actions/risks.js";
 import { withCommandContext } from "../../src/cli/runner.js";
 import { type CommandContext, quorumWithClient } from "../../src/operations/command-context.js";
-import { exportState, loadPlan, resolveStack, type StackRef } from "../../src/operations/stack/stack-ref.js";
+import { resolveStack } from "../../src/operations/stack/locate.js";
+import { openStack } from "../../src/operations/stack/open.js";
+import type { StackRef } from "../../src/operations/stack/stack-ref.js";
+import { exportState } from "../../src/operations/stack/state.js";
 import { cachePath, root } from "../../src/runtime/checkout.js";
 import type { ProcessResult } from "../../src/runtime/process.js";
 import type { StateExport } from "../../src/state/export.js";
@@ -119,12 +122,13 @@ export class TestEnvironment {
 
   /** Returns the plan of the current stack file. */
   async plan(): Promise<Plan> {
-    return await loadPlan(await this.#stackRef());
+    return (await openStack(await this.#stackRef()).desired()).plan;
   }
 
   /** Runs `work` with connections to the servers. */
   async withContext<T>(work: (context: CommandContext) => Promise<T>): Promise<T> {
-    return withCommandContext(await this.#stackRef(), work);
+    const stackRef = await this.#stackRef();
+    return withCommandContext(stackRef, (await openStack(stackRef).desired()).plan, work);
   }
 
   /** Exports the state, with secrets encrypted. */

@@ -4,7 +4,7 @@ import { stringify } from "yaml";
 import { validateFile } from "../../src/cli/commands/validate.js";
 import type { Finding } from "../../src/config/findings.js";
 import { withoutSecrets } from "../../src/config/secrets.js";
-import { loadPlanAndSettings } from "../../src/operations/stack/stack-ref.js";
+import { openStack } from "../../src/operations/stack/open.js";
 import { emptyStatus } from "../../src/state/status.js";
 import { changedSettingLines } from "../../src/topology/changes/summary/settings.js";
 import { referencedStack } from "../resources/stack.js";
@@ -100,8 +100,8 @@ test("other commands plan such a stack as it is deployed, and render shows no se
     state: Promise.reject(new Error()),
   };
   stackRef.state.catch(() => {});
-  expect(JSON.stringify((await loadPlanAndSettings(stackRef)).plan)).toContain('"DB_PASSWORD":"canary"');
-  expect(JSON.stringify((await loadPlanAndSettings(stackRef, withoutSecrets)).plan)).not.toContain("canary");
+  expect(JSON.stringify((await openStack(stackRef).desired()).plan)).toContain('"DB_PASSWORD":"canary"');
+  expect(JSON.stringify((await openStack(stackRef).desired(withoutSecrets)).plan)).not.toContain("canary");
 });
 
 test.each<[Settings, Settings, string]>([

@@ -7,8 +7,9 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { createMachines, serversToReplace } from "../../src/operations/recovery/new-machines.js";
+import { resolveStack } from "../../src/operations/stack/locate.js";
+import { openStack } from "../../src/operations/stack/open.js";
 import { runPulumi } from "../../src/operations/stack/pulumi.js";
-import { loadPlan, resolveStack } from "../../src/operations/stack/stack-ref.js";
 import { observeUpdate } from "../../src/operations/stack/state-lock.js";
 import { checkoutPath } from "../../src/runtime/checkout.js";
 import { forgetServer } from "../../src/state/edits.js";
@@ -79,7 +80,7 @@ test("a lost machine is replaced without a change of the network, also after a f
   const lost = forgetServer(await stack.exportState(), "s3").state;
   await stack.importState(lost);
   const ref = await stackRef();
-  const plan = await loadPlan(ref);
+  const { plan } = await openStack(ref).desired();
   expect(await serversToReplace(ref, plan)).toEqual(["s3"]);
   vi.stubEnv("FAILING_STEP", "server:Machine");
   await expect(createMachines(ref, plan, ["s3"])).rejects.toThrow(/s3 are not ready.*simulated failure/s);
@@ -89,7 +90,7 @@ test("a lost machine is replaced without a change of the network, also after a f
   expect([...statusIn(await stack.exportState()).workloads.keys()]).toEqual([
     ...statusIn(lost).workloads.keys(),
   ]);
-  expect(await serversToReplace(ref, await loadPlan(await stackRef()))).toEqual([]);
+  expect(await serversToReplace(ref, (await openStack(await stackRef()).desired()).plan)).toEqual([]);
 });
 
 test("an update that fails in a hook ends with that cause", async () => {

@@ -7,7 +7,7 @@ import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { beforeAll, describe, expect, test, vi } from "vitest";
 import { planReport } from "../../src/operations/inspect/plan.js";
-import { exportState } from "../../src/operations/stack/stack-ref.js";
+import { exportState } from "../../src/operations/stack/state.js";
 import { summarize } from "../../src/protocols/formats/certificate-summary.js";
 import { sha256 } from "../../src/protocols/formats/sha256.js";
 import type { StateExport } from "../../src/state/export.js";

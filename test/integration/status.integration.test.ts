@@ -4,7 +4,7 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { beforeAll, expect, test, vi } from "vitest";
-import { loadPlan } from "../../src/operations/stack/stack-ref.js";
+import { openStack } from "../../src/operations/stack/open.js";
 import { sha256 } from "../../src/protocols/formats/sha256.js";
 import { checkoutPath } from "../../src/runtime/checkout.js";
 import { forgetServer, withoutReferences } from "../../src/state/edits.js";
@@ -43,12 +43,12 @@ const storedState = async () => storedResources(await stack.exportState());
 
 async function planOf(...edits: Edit[]) {
   await configure(...edits);
-  const plan = await loadPlan({
+  const { plan } = await openStack({
     stack: "sim",
     label: "sim",
     file: join(stack.folder, "Pulumi.sim.yaml"),
     folder: stack.folder,
-  });
+  }).desired();
   if (!hasFabric(plan)) throw new Error("the stack has no Fabric network");
   return plan;
 }

@@ -5,8 +5,8 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { loadStack } from "../../src/config/load.js";
 import { pendingChanges } from "../../src/operations/recovery/update.js";
 import { selectServices } from "../../src/operations/selection.js";
+import { openStack } from "../../src/operations/stack/open.js";
 import { undeployedSources } from "../../src/operations/stack/pending-builds.js";
-import { loadDeployedPlan, loadPlan } from "../../src/operations/stack/stack-ref.js";
 import { localLogin } from "../../src/runtime/ssh/local.js";
 import type { StateResource } from "../../src/state/resources.js";
 import { settingsOutput, settingsType } from "../../src/state/settings.js";
@@ -61,7 +61,7 @@ async function inspectWith(edit: (stack: ReferenceStack) => unknown, others: rea
     }),
   );
   const stackRef = { stack: "dev", label: "dev", file, folder, state };
-  return { stackRef, plan: await loadDeployedPlan(stackRef), printed: stderr.mock.calls.join("") };
+  return { stackRef, plan: await openStack(stackRef).deployed(), printed: stderr.mock.calls.join("") };
 }
 
 test("an unchanged stack file gives the deployed plan without a warning", async () => {
@@ -96,7 +96,7 @@ test.each([
     Object.assign(fabric.channels?.mychannel?.chaincodes?.mycc ?? {}, { collectionsFile: "c.json" }),
   );
   writeFileSync(join(stackRef.folder, "c.json"), JSON.stringify(row.collections));
-  expect((await loadPlan(stackRef)).services).toEqual(deployed.services);
+  expect((await openStack(stackRef).desired()).plan.services).toEqual(deployed.services);
   expect(await undeployedSources(stackRef, await stackRef.state)).toEqual(row.undeployed);
 });
 

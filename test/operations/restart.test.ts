@@ -1,5 +1,6 @@
 import { expect, test, vi } from "vitest";
 import * as discovery from "../../src/actions/fabric/probes/discovery.js";
+import * as processes from "../../src/runtime/process.js";
 import { shortName } from "./support/effects.js";
 import { FakeStack } from "./support/stack.js";
 import { stacks } from "./support/stacks.js";
@@ -89,5 +90,21 @@ test.each(["service restart role:peer", "backup create"])(
       /(?<=warning: channel trade is unavailable without )\w/g,
     );
     expect(announced).toEqual(["a", "b"]);
+  },
+);
+
+test.each([
+  { services: "role:orderer", underLease: "stack export" },
+  { services: "role:peer", underLease: "stack export --show-secrets" },
+])(
+  "a restart of $services reads the state once, and again under the lease",
+  async ({ services, underLease }) => {
+    const stack = threePeers();
+    stack.store("consortium-dev", "pulumi:pulumi:Stack", stack.outputs);
+    await stack.expectSuccess(`service restart ${services}`);
+    const started = vi.mocked(processes.tryRun).mock.calls.map(([argv]) => argv.join(" "));
+    expect(started).toEqual(
+      ["stack export", underLease].map((one) => `pulumi ${one} --non-interactive --stack dev`),
+    );
   },
 );

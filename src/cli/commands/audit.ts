@@ -3,7 +3,8 @@ import { parseJsonFields } from "../../actions/records/lease-scripts.js";
 import { openRecordStore } from "../../actions/records/open.js";
 import { recordLocationOf, type SharedEvent } from "../../actions/records/record-store.js";
 import { eventFile, type OperationEvent, readEvents } from "../../operations/event-file.js";
-import { loadDeployedPlan, type StackRef } from "../../operations/stack/stack-ref.js";
+import { openStack } from "../../operations/stack/open.js";
+import type { StackRef } from "../../operations/stack/stack-ref.js";
 import { joinLines, listText } from "../../operations/text/lines.js";
 import { type Paint, plain, table } from "../../operations/text/table.js";
 import { ConnectionPool, failFast, type ServerOutput } from "../../runtime/connection-pool.js";
@@ -74,7 +75,7 @@ export const audit: CliCommand<EventsOptions> = {
 function readShared(stackRef: StackRef): Promise<ServerOutput> {
   return ConnectionPool.during(
     async (connections) =>
-      openRecordStore(recordLocationOf(await loadDeployedPlan(stackRef)), connections).readEvents(),
+      openRecordStore(recordLocationOf(await openStack(stackRef).deployed()), connections).readEvents(),
     failFast,
   ).catch((error: unknown) => ({ lines: [], errors: [messageOf(error)] }));
 }

@@ -8,12 +8,10 @@ import {
 } from "../../actions/preflight/report.js";
 import { type ExitStatus, UsageError } from "../../operations/errors.js";
 import { selectionHelp, selectServices, servicesArgument } from "../../operations/selection.js";
-import {
-  exportState,
-  loadPlanAndSettings,
-  requireMachines,
-  type StackRef,
-} from "../../operations/stack/stack-ref.js";
+import { openStack } from "../../operations/stack/open.js";
+import { requireMachines } from "../../operations/stack/require-plan.js";
+import type { StackRef } from "../../operations/stack/stack-ref.js";
+import { exportState } from "../../operations/stack/state.js";
 import { operationsOf } from "../../operations/target.js";
 import { joinLines } from "../../operations/text/lines.js";
 import { type Paint, plain, type Style, table } from "../../operations/text/table.js";
@@ -49,7 +47,7 @@ export const check: CliCommand = {
   configure: (command) => command.argument(...servicesArgument),
   json: "print the report as JSON {stack, network, result, servers}",
   async run({ stackRef, paint }, patterns: readonly string[]) {
-    const { plan, settings } = await loadPlanAndSettings(stackRef);
+    const { plan, settings } = await openStack(stackRef).desired();
     const services = selectServices(requireMachines(plan), patterns);
     const network = await readNetworkId(stackRef);
     const reports = await operationsOf(plan).preflight(services, settings, network);

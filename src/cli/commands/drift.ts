@@ -2,7 +2,9 @@ import type { NetworkDrift } from "../../operations/command-hooks.js";
 import { type ExitStatus, UsageError } from "../../operations/errors.js";
 import { commandHooks } from "../../operations/networks.js";
 import { refuseStaleComparison } from "../../operations/stack/current-state.js";
-import { exportDecrypted, loadPlan, type StackRef } from "../../operations/stack/stack-ref.js";
+import { openStack } from "../../operations/stack/open.js";
+import type { StackRef } from "../../operations/stack/stack-ref.js";
+import { exportDecrypted } from "../../operations/stack/state.js";
 import { operationsOf } from "../../operations/target.js";
 import { joinLines } from "../../operations/text/lines.js";
 import { type Paint, plain, table } from "../../operations/text/table.js";
@@ -64,7 +66,7 @@ export const drift: CliCommand = {
 };
 
 async function detectDrift(stackRef: StackRef): Promise<DriftReport> {
-  const plan = await loadPlan(stackRef);
+  const { plan } = await openStack(stackRef).desired();
   const state = await exportDecrypted(stackRef);
   const network = networkOf(state);
   if (network === undefined)

@@ -1,7 +1,7 @@
 import { serverOf } from "../../actions/gates/member.js";
 import { UsageError } from "../../operations/errors.js";
 import { selectionHelp, selectService } from "../../operations/selection.js";
-import { loadDeployedPlan } from "../../operations/stack/stack-ref.js";
+import { openStack } from "../../operations/stack/open.js";
 import { operationsOf } from "../../operations/target.js";
 import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
 import { createRuntime } from "../../runtime/create-runtime.js";
@@ -54,7 +54,7 @@ export const exec: CliCommand = {
   dryRun: "show the selected service without running the program",
   json: "print {stack, service, program, status} as JSON; the program's output goes to stderr",
   async run({ stackRef, options }, pattern: string, words: readonly string[]) {
-    const plan = await loadDeployedPlan(stackRef);
+    const plan = await openStack(stackRef).deployed();
     const service = selectService(plan, pattern);
     await operationsOf(plan).requireOwnership();
     const audit = { service: service.name, program: words[0] ?? "" };

@@ -5,12 +5,9 @@ import { InvalidArgumentError, Option } from "commander";
 import { UsageError } from "../../operations/errors.js";
 import { requireReplaceable } from "../../operations/output-file.js";
 import { selectServices } from "../../operations/selection.js";
-import {
-  loadPlan,
-  requireMachines,
-  requireServerTarget,
-  type StackRef,
-} from "../../operations/stack/stack-ref.js";
+import { openStack } from "../../operations/stack/open.js";
+import { requireMachines, requireServerTarget } from "../../operations/stack/require-plan.js";
+import type { StackRef } from "../../operations/stack/stack-ref.js";
 import { table } from "../../operations/text/table.js";
 import { addressOrNetwork } from "../../topology/plan/firewall/network.js";
 import { firewallsOf, type Opening, type ServerFirewall } from "../../topology/plan/firewall/openings.js";
@@ -101,7 +98,7 @@ export async function selectFirewalls(
   { server, operator, clients }: Pick<FirewallOptions, "server" | "operator" | "clients">,
 ): Promise<ServerFirewall[]> {
   const plan = requireServerTarget(
-    requireMachines(await loadPlan(stackRef)),
+    requireMachines((await openStack(stackRef).desired()).plan),
     "On a cluster, pulumi up creates NetworkPolicies instead. To see them, run npx consortium render",
   );
   const patterns = server.map((glob) => `server:${glob}`);

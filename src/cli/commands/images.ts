@@ -1,6 +1,6 @@
 import type { ServerImage, ServerImages } from "../../operations/inspect/images-read.js";
 import { selectionHelp, selectServices, servicesArgument } from "../../operations/selection.js";
-import { loadDeployedPlan } from "../../operations/stack/stack-ref.js";
+import { openStack } from "../../operations/stack/open.js";
 import { operationsOf } from "../../operations/target.js";
 import { sizeText } from "../../operations/text/size.js";
 import { type Cell, type Paint, plain, table } from "../../operations/text/table.js";
@@ -47,7 +47,7 @@ const list: CliCommand = {
   configure: (command) => command.argument(...servicesArgument),
   json: "print the images as a JSON array, with sizes in bytes",
   async run({ stackRef, paint }, patterns: readonly string[]) {
-    const plan = await loadDeployedPlan(stackRef);
+    const plan = await openStack(stackRef).deployed();
     const services = selectServices(plan, patterns);
     const { held, unreachable } = await operationsOf(plan).listImages(services);
     const rows = imageRows(plan, services, held, patterns.length === 0 ? "all" : "selected");

@@ -1,5 +1,5 @@
 import { selectionHelp, selectServices, servicesArgument } from "../../operations/selection.js";
-import { loadDeployedPlan } from "../../operations/stack/stack-ref.js";
+import { openStack } from "../../operations/stack/open.js";
 import { operationsOf } from "../../operations/target.js";
 import { type Cell, type Paint, plain, table } from "../../operations/text/table.js";
 import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
@@ -49,7 +49,7 @@ export const ps: CliCommand = {
   configure: (command) => command.argument(...servicesArgument),
   json: "print the containers as a JSON array",
   async run({ stackRef, paint }, patterns: readonly string[]) {
-    const plan = await loadDeployedPlan(stackRef);
+    const plan = await openStack(stackRef).deployed();
     const services = selectServices(plan, patterns);
     const observed = await ConnectionPool.during(
       (connections) => operationsOf(plan).inspect(connections, services, []),

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { InvalidArgumentError } from "commander";
 import { serverOf } from "../../actions/gates/member.js";
 import { selectionHelp, selectServices, servicesArgument } from "../../operations/selection.js";
-import { loadDeployedPlan } from "../../operations/stack/stack-ref.js";
+import { openStack } from "../../operations/stack/open.js";
 import { ConnectionPool, interactiveDialPolicy } from "../../runtime/connection-pool.js";
 import { createRuntime } from "../../runtime/create-runtime.js";
 import type { LogLine, LogRange } from "../../runtime/docker/logs.js";
@@ -63,7 +63,7 @@ export const logs: CliCommand<LogsOptions> = {
       .option("--timestamps", "show timestamps"),
   json: "print one JSON object {time, server, service, stream, text} per line",
   async run({ stackRef, options }, patterns: readonly string[]) {
-    const plan = await loadDeployedPlan(stackRef);
+    const plan = await openStack(stackRef).deployed();
     const services = selectServices(plan, patterns);
     return ConnectionPool.during(async (connections) => {
       const sources = services.map((service) => sourceOf(plan, service, createRuntime(connections)));

@@ -4,14 +4,10 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { testCa } from "../../../test/support/test-ca.js";
 import { fabricPlanOf, referenceStack } from "../../../test/support/topology/stack.js";
+import * as open from "../../operations/stack/open.js";
+import * as state from "../../operations/stack/state.js";
 import type { CliCommand } from "../command.js";
 import { monitoring } from "./monitoring.js";
-
-const stack = vi.hoisted(() => ({ loadPlan: vi.fn(), readOutput: vi.fn() }));
-vi.mock("../../operations/stack/stack-ref.js", async (original) => ({
-  ...(await original<object>()),
-  ...stack,
-}));
 
 const ca = await testCa("monitoring ca");
 const own = await (await testCa("bank")).issue("grafana");
@@ -26,8 +22,9 @@ async function exportWithKey(monitoringServer = "p1"): Promise<string> {
     ...referenceStack(),
     monitoring: { server: monitoringServer, externalPrometheus: true },
   };
-  stack.loadPlan.mockResolvedValue(fabricPlanOf(settings, "prod"));
-  stack.readOutput.mockResolvedValue({ ca: ca.certificate, certificate, key });
+  const desired = async () => ({ plan: fabricPlanOf(settings, "prod") });
+  vi.spyOn(open, "openStack").mockReturnValue({ desired } as never);
+  vi.spyOn(state, "readOutput").mockResolvedValue({ ca: ca.certificate, certificate, key });
   const context = { stackRef: { stack: "prod" }, options: { withKey: true }, show() {} };
   await (await exportFiles.run(context as never, directory as never)).change?.apply();
   return key;
@@ -36,7 +33,10 @@ async function exportWithKey(monitoringServer = "p1"): Promise<string> {
 beforeEach(() => {
   directory = mkdtempSync(join(tmpdir(), "monitoring-"));
 });
-afterEach(() => rmSync(directory, { recursive: true }));
+afterEach(() => {
+  vi.restoreAllMocks();
+  rmSync(directory, { recursive: true });
+});
 
 test.each([
   { before: undefined, after: "/client.key\n" },

@@ -6,7 +6,8 @@ import { parse, stringify } from "yaml";
 import { UsageError } from "../../operations/errors.js";
 import { alertmanagerIn, deliverySeconds, sendTestAlert } from "../../operations/inspect/notifications.js";
 import { addToGitignore, requireReplaceable } from "../../operations/output-file.js";
-import { loadPlan, readOutput } from "../../operations/stack/stack-ref.js";
+import { openStack } from "../../operations/stack/open.js";
+import { readOutput } from "../../operations/stack/state.js";
 import { listText } from "../../operations/text/lines.js";
 import { failFast } from "../../runtime/connection-pool.js";
 import { withRuntime } from "../../runtime/create-runtime.js";
@@ -68,7 +69,7 @@ Exit status:
   dryRun: "list the files without writing them",
   json: "print the result as JSON {stack, files}",
   async run({ stackRef, options, show }, directory: string) {
-    const plan = await loadPlan(stackRef);
+    const { plan } = await openStack(stackRef).desired();
     if (!plan.monitoring)
       throw new UsageError(`${stackRef.file} has no consortium:monitoring; see docs/guides/monitoring.md`);
     const subject = alertSubjectOf(plan);
@@ -133,7 +134,7 @@ Exit status:
   dryRun: "print the alert's labels without sending it",
   json: "print the result as JSON {stack, labels, delivered, deliveries}",
   async run({ stackRef, options, show }) {
-    const plan = await loadPlan(stackRef);
+    const { plan } = await openStack(stackRef).desired();
     const service = alertmanagerIn(plan.services);
     if (!service)
       throw new UsageError(

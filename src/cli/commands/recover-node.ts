@@ -5,9 +5,9 @@ import type { RecoverNodeArgs } from "../../operations/recovery/observe-rebuild.
 import { recoverNodeOperation } from "../../operations/recovery/recover-node.js";
 import { planOperation } from "../../operations/runner.js";
 import { selectServices } from "../../operations/selection.js";
-import { exportState, resolveStack } from "../../operations/stack/stack-ref.js";
+import { resolveStack } from "../../operations/stack/locate.js";
+import { openStack } from "../../operations/stack/open.js";
 import { joinLines } from "../../operations/text/lines.js";
-import { statusIn } from "../../state/status.js";
 import type { CliCommand } from "../command.js";
 import { withCommandContext } from "../runner.js";
 
@@ -90,8 +90,9 @@ function onNewMachines(
   const apply = async () => {
     await createMachines(stackRef, context.plan, servers);
     const current = await resolveStack({ stack, cwd, ...(configFile && { configFile }) });
-    return withCommandContext(current, async (booted): Promise<Outcome> => {
-      const status = statusIn(await exportState(current));
+    const opened = openStack(current);
+    return withCommandContext(current, (await opened.desired()).plan, async (booted): Promise<Outcome> => {
+      const status = await opened.status();
       if (lostServices(booted.plan, status).members.length === 0) {
         const command = afterLostServers(booted.plan, status);
         const next = command ? [`${command} --stack ${stack}`] : [];

@@ -1,6 +1,6 @@
 import { withoutSecrets } from "../../config/secrets.js";
 import { selectionHelp, selectServices, servicesArgument } from "../../operations/selection.js";
-import { loadPlanAndSettings } from "../../operations/stack/stack-ref.js";
+import { openStack } from "../../operations/stack/open.js";
 import { renderServices } from "../../topology/plan/render.js";
 import type { CliCommand } from "../command.js";
 
@@ -25,7 +25,7 @@ export const render: CliCommand = {
   needs: "stack",
   configure: (command) => command.argument(...servicesArgument),
   async run({ stackRef }, patterns: readonly string[]) {
-    const { plan, settings } = await loadPlanAndSettings(stackRef, withoutSecrets);
+    const { plan, settings } = await openStack(stackRef).desired(withoutSecrets);
     return { text: renderServices(plan, settings.images, selectServices(plan, patterns)) };
   },
 };

@@ -1,5 +1,5 @@
 import { selectionHelp, selectServices, servicesArgument } from "../../operations/selection.js";
-import { loadDeployedPlan } from "../../operations/stack/stack-ref.js";
+import { openStack } from "../../operations/stack/open.js";
 import { operationsOf } from "../../operations/target.js";
 import type { StatsReport } from "../../operations/target-operations.js";
 import { joinLines } from "../../operations/text/lines.js";
@@ -32,7 +32,7 @@ export const stats: CliCommand = {
   configure: (command) => command.argument(...servicesArgument),
   json: "print the statistics as JSON, with sizes in bytes",
   async run({ stackRef, paint }, patterns: readonly string[]) {
-    const plan = await loadDeployedPlan(stackRef);
+    const plan = await openStack(stackRef).deployed();
     const report = await operationsOf(plan).measure(selectServices(plan, patterns));
     return { report, text: statsText(report, paint), ...reportUnanswered(report.unreachable) };
   },

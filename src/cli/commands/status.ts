@@ -1,6 +1,7 @@
 import { collectStatus } from "../../operations/inspect/collect-status.js";
 import { selectionHelp, selectServices, servicesArgument } from "../../operations/selection.js";
-import { loadDeployedPlan, withSharedState } from "../../operations/stack/stack-ref.js";
+import { openStack } from "../../operations/stack/open.js";
+import { withSharedState } from "../../operations/stack/state.js";
 import { statusIn } from "../../state/status.js";
 import type { StatusReport } from "../../topology/health/status/report.js";
 import type { CliCommand } from "../command.js";
@@ -52,7 +53,7 @@ export const status: CliCommand = {
   json: "print the report as JSON, with deployed: false if there is no network",
   async run({ stackRef: stack, paint }, patterns: readonly string[]) {
     const stackRef = withSharedState(stack);
-    const plan = await loadDeployedPlan(stackRef);
+    const plan = await openStack(stackRef).deployed();
     const report = await collectStatus(stackRef, plan, selectServices(plan, patterns));
     const state = await stackRef.state?.catch(() => undefined);
     const isUndeployed =

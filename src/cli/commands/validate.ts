@@ -16,7 +16,8 @@ import {
   readSettings,
   type SettingsSources,
 } from "../../operations/stack/project.js";
-import { exportState, type StackRef } from "../../operations/stack/stack-ref.js";
+import type { StackRef } from "../../operations/stack/stack-ref.js";
+import { exportState } from "../../operations/stack/state.js";
 import { operationsOf } from "../../operations/target.js";
 import { joinLines } from "../../operations/text/lines.js";
 import { scaled } from "../../runtime/limits.js";

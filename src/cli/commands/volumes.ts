@@ -1,7 +1,7 @@
 import { qualifiedName, volumeUse } from "../../operations/inspect/volume-use.js";
 import { deleteVolumesOperation, readVolumes } from "../../operations/recovery/delete-volumes.js";
 import { planOperation } from "../../operations/runner.js";
-import { loadPlan } from "../../operations/stack/stack-ref.js";
+import { openStack } from "../../operations/stack/open.js";
 import { joinLines } from "../../operations/text/lines.js";
 import { table } from "../../operations/text/table.js";
 import { byName } from "../../topology/plan/names.js";
@@ -49,7 +49,11 @@ const list: CliCommand = {
   needs: "stack",
   json: "print the result as JSON {stack, volumes: [{server, name, role, status}], skipped}",
   async run({ stackRef }) {
-    const { volumes: found, network, skipped } = await readVolumes(stackRef, await loadPlan(stackRef));
+    const {
+      volumes: found,
+      network,
+      skipped,
+    } = await readVolumes(stackRef, (await openStack(stackRef).desired()).plan);
     const rows = found
       .toSorted((a, b) => byName(qualifiedName(a), qualifiedName(b)))
       .map((one) => ({

@@ -1,12 +1,11 @@
 import { expect, test, vi } from "vitest";
+import { StateCache } from "../../operations/stack/state-cache.js";
 import type { BlockSource } from "../../protocols/ledger.js";
 import { stackSource } from "./source.js";
 
 vi.mock("../../operations/inspect/collect-status.js", () => ({}));
-vi.mock("../../operations/stack/stack-ref.js", () => ({
-  withSharedState: (stack: unknown) => stack,
-  loadDeployedPlan: async () => ({}),
-}));
+vi.mock("../../operations/stack/state.js", () => ({ withSharedState: (stack: unknown) => stack }));
+vi.mock("../../operations/stack/open.js", () => ({ openStack: () => ({ deployed: async () => ({}) }) }));
 vi.mock("../networks.js", () => ({
   ledgerReaders: [
     {
@@ -60,4 +59,11 @@ test("the short ID of a list finds its transaction", async () => {
   await source.window({ ledger });
   expect(await source.search({ id: "0450045004500450…" })).toEqual({ ledger, block: 450, index: 0 });
   await expect(source.search({ id: "0001000100010001" })).rejects.toThrow("Enter all 64 digits");
+});
+
+test("the dashboard does not keep the state that its command started with", async () => {
+  const cache = new StateCache();
+  await cache.read("decrypted", async () => ({}));
+  stackSource({ cache } as never);
+  expect(await cache.read("decrypted", async () => ({ deployment: {} }))).toEqual({ deployment: {} });
 });

@@ -3,7 +3,9 @@ import { UsageError } from "../../operations/errors.js";
 import { collectStatus } from "../../operations/inspect/collect-status.js";
 import { LedgerCount } from "../../operations/inspect/ledger-totals.js";
 import { readWindow } from "../../operations/inspect/ledger-window.js";
-import { loadDeployedPlan, type StackRef, withSharedState } from "../../operations/stack/stack-ref.js";
+import { openStack } from "../../operations/stack/open.js";
+import type { StackRef } from "../../operations/stack/stack-ref.js";
+import { withSharedState } from "../../operations/stack/state.js";
 import {
   abridged,
   type BlockSource,
@@ -45,10 +47,12 @@ const roundMs = 20_000;
 
 /** Returns the data of `status`, `block` and `tx` for a stack. @param closed ends the counts in the background */
 export function stackSource(stack: StackRef, closed = new AbortController().signal): DashboardSource {
+  // The dashboard outlives updates.
+  stack.cache?.end();
   // Reading the state starts Pulumi, and it changes only in an update.
   const load = cached(60_000, async () => {
     const stackRef = withSharedState(stack);
-    const plan = await loadDeployedPlan(stackRef);
+    const plan = await openStack(stackRef).deployed();
     const ledgers = ledgerReaders.flatMap((reader) =>
       reader
         .ledgersOf(plan)

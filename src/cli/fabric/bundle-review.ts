@@ -5,7 +5,8 @@ import { selectNamed } from "../../operations/fabric/caller.js";
 import { channelClient } from "../../operations/fabric/channel-client.js";
 import { readOperations } from "../../operations/fabric/operations.js";
 import { fromFile, projectPath, replacementLines } from "../../operations/stack/exchange.js";
-import { exportState, type StackRef } from "../../operations/stack/stack-ref.js";
+import { openStack } from "../../operations/stack/open.js";
+import type { StackRef } from "../../operations/stack/stack-ref.js";
 import { firstLine } from "../../operations/text/lines.js";
 import { InvalidFileError, isSealedBy } from "../../protocols/exchange.js";
 import { configDiff } from "../../protocols/fabric/blocks/changes/config-diff.js";
@@ -26,7 +27,6 @@ import { peerOrganizationPolicies } from "../../protocols/fabric/blocks/policy/p
 import { interactiveDialPolicy } from "../../runtime/connection-pool.js";
 import { withRuntime } from "../../runtime/create-runtime.js";
 import { logProgress } from "../../runtime/scope.js";
-import { statusIn } from "../../state/status.js";
 import { readBundle, readInvitation } from "../../topology/fabric/plan/bundle.js";
 import { foreignMembers, isShared } from "../../topology/fabric/plan/partners.js";
 import type { FabricPlan, Partner, PlanWithFabric } from "../../topology/fabric/plan/types.js";
@@ -78,7 +78,7 @@ export async function reviewBundle(
 async function sharedChannels(stackRef: StackRef, plan: PlanWithFabric, mspId: string) {
   const shared = plan.networks.fabric.channels.filter(isShared);
   if (shared.length === 0) return [];
-  const { configs } = deployedFabric(statusIn(await exportState(stackRef)));
+  const { configs } = deployedFabric(await openStack(stackRef).status());
   const operations = configs.length > 0 ? await readOperations(stackRef) : undefined;
   return withRuntime(async (runtime) => {
     const found = shared.map(async ({ name, invitation }) => {
@@ -138,8 +138,8 @@ export async function removalWarnings(
   };
   // An update admits organisations before it changes policies.
   const deployedAgreement = async () =>
-    deployedFabric(statusIn(await exportState(stackRef))).configs.find(({ spec }) => spec.channel === name)
-      ?.spec.desired.agreement;
+    deployedFabric(await openStack(stackRef).status()).configs.find(({ spec }) => spec.channel === name)?.spec
+      .desired.agreement;
   if (
     allowsRemoval(channel.agreement) &&
     (!channel.agreement?.policies?.Admins || allowsRemoval(await deployedAgreement()))

@@ -4,11 +4,11 @@ import { homedir } from "node:os";
 import { join, resolve } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { UsageError } from "../../operations/errors.js";
+import { openStack } from "../../operations/stack/open.js";
 import { runPulumi } from "../../operations/stack/pulumi.js";
-import { exportState, loadPlan, type StackRef } from "../../operations/stack/stack-ref.js";
+import type { StackRef } from "../../operations/stack/stack-ref.js";
 import { enroll, hasContent } from "../../protocols/fabric/pki/certificate.js";
 import { type CertificateSummary, summarize } from "../../protocols/formats/certificate-summary.js";
-import { statusIn } from "../../state/status.js";
 import type { Issued } from "../../topology/fabric/changes/pki/issued.js";
 import { organizationOf } from "../../topology/fabric/changes/pki/revocation.js";
 import type { FabricPlan } from "../../topology/fabric/plan/types.js";
@@ -39,12 +39,12 @@ export async function readInventory(
   from: readonly string[],
   plan?: Plan,
 ): Promise<CertificateInventory> {
-  const { fabric } = (plan ?? (await loadPlan(stackRef))).networks;
+  const { fabric } = (plan ?? (await openStack(stackRef).desired()).plan).networks;
   if (!fabric)
     throw new UsageError(
       `stack ${stackRef.stack} has no Fabric network. For expiry dates, run pulumi stack output certificates. To replace keys, see docs/guides/certificates.md`,
     );
-  const status = statusIn(await exportState(stackRef));
+  const status = await openStack(stackRef).status();
   const issued = issuedIn(status);
   // A user with attributes or a CSR has a copy of the certificate in the resource.
   const inUse = (pem: string) => {

@@ -2,8 +2,9 @@ import { isDeepStrictEqual } from "node:util";
 import type { Revocation } from "../../config/fabric/certificates.js";
 import { suggestion } from "../../config/findings.js";
 import type { Change, Outcome } from "../../operations/outcome.js";
+import { openStack } from "../../operations/stack/open.js";
 import { settingsLocation } from "../../operations/stack/project.js";
-import { loadPlan, type StackRef } from "../../operations/stack/stack-ref.js";
+import type { StackRef } from "../../operations/stack/stack-ref.js";
 import { logProgress, logWarning } from "../../runtime/scope.js";
 import { latestKey } from "../../topology/fabric/changes/pki/issued.js";
 import {
@@ -62,7 +63,7 @@ export function revokeIdentity(
     audit: { identity, serials },
     async apply() {
       // Read again: another revocation may have been recorded while this one waited for confirmation.
-      const present = (await loadPlan(stackRef)).networks.fabric?.revoked ?? [];
+      const present = (await openStack(stackRef).desired()).plan.networks.fabric?.revoked ?? [];
       writeSetting(stackRef, "fabric", "revoked", mergeRevocations([...present, ...planned.revoked], []));
       return { report: { ...report, written: true }, notice: `Recorded ${next}` };
     },

@@ -1,8 +1,8 @@
 import type { CaRotation } from "../../config/ca-rotation.js";
 import { UsageError } from "../../operations/errors.js";
 import { selectNamed } from "../../operations/fabric/caller.js";
+import { openStack } from "../../operations/stack/open.js";
 import { readSettings } from "../../operations/stack/project.js";
-import { loadDeployedPlan, loadPlan } from "../../operations/stack/stack-ref.js";
 import { type CertificateSummary, summarize } from "../../protocols/formats/certificate-summary.js";
 import { latestKey } from "../../topology/fabric/changes/pki/issued.js";
 import {
@@ -69,7 +69,7 @@ the old TLS certificate stays valid until it expires or you run certs rotate-ca.
   },
   async list(stackRef, from) {
     // The stack file may be invalid, and have revocations for just that reason.
-    const plan = await loadDeployedPlan(stackRef, () => {});
+    const plan = await openStack(stackRef).deployed(() => {});
     const { fabric, ...inventory } = await readInventory(stackRef, from, plan);
     const revoked = writtenRevocations(readSettings(stackRef).raw);
     const { acceptedSerials } = await import("../../operations/fabric/examine-trust.js");
@@ -101,7 +101,7 @@ the old TLS certificate stays valid until it expires or you run certs rotate-ca.
       setting: "caRotations",
       // Read again: another phase may have been recorded while this one waited for confirmation.
       valueFor: async (rotation) => ({
-        ...(await loadPlan(stackRef)).networks.fabric?.caRotations,
+        ...(await openStack(stackRef).desired()).plan.networks.fabric?.caRotations,
         [owner]: entryOf(rotation),
       }),
       refusal: (rotation) =>

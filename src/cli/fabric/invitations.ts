@@ -21,7 +21,8 @@ import {
   replacementLines,
   sealedText,
 } from "../../operations/stack/exchange.js";
-import { exportState, type StackRef } from "../../operations/stack/stack-ref.js";
+import { openStack } from "../../operations/stack/open.js";
+import type { StackRef } from "../../operations/stack/stack-ref.js";
 import { joinLines, listText } from "../../operations/text/lines.js";
 import { InvalidFileError, isSealedBy, requireUnexpired, seal } from "../../protocols/exchange.js";
 import { oversizedGroups } from "../../protocols/fabric/blocks/changes/partner-warnings.js";
@@ -32,7 +33,6 @@ import { validateAll } from "../../protocols/fabric/blocks/policy/authorize.js";
 import { definitionText } from "../../protocols/fabric/definition.js";
 import { sha256 } from "../../protocols/formats/sha256.js";
 import { logProgress, logWarning } from "../../runtime/scope.js";
-import { statusIn } from "../../state/status.js";
 import {
   type DeclaredOrganization,
   declaredOrganizations,
@@ -310,7 +310,7 @@ export async function accept(
     ...declaredOrganizations(plan.networks.fabric, operations),
   ];
   // A forged invitation gets into the stack file and the outputs, but fails this step.
-  const joined = deployedFabric(statusIn(await exportState(stackRef)))
+  const joined = deployedFabric(await openStack(stackRef).status())
     .joins.filter(({ spec }) => spec.channel === channel)
     .map(({ spec }) => spec.adminContext.organization.mspId);
   requireAsDeclared(

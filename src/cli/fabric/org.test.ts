@@ -10,7 +10,7 @@ import { bigServer } from "../../../test/support/topology/rules/stack.js";
 import { checkWithPackages } from "../../artifacts/check.js";
 import { loadStack } from "../../config/load.js";
 import { partnerHeightRefusals } from "../../operations/partner-heights.js";
-import { resolveStack } from "../../operations/stack/stack-ref.js";
+import { resolveStack } from "../../operations/stack/locate.js";
 import { emptyStatus } from "../../state/status.js";
 import {
   droppedPartners,

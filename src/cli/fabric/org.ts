@@ -16,7 +16,9 @@ import {
   projectPath,
   sealedText,
 } from "../../operations/stack/exchange.js";
-import { exportState, loadPlanAndSettings, type StackRef } from "../../operations/stack/stack-ref.js";
+import { openStack } from "../../operations/stack/open.js";
+import type { StackRef } from "../../operations/stack/stack-ref.js";
+import { exportState } from "../../operations/stack/state.js";
 import { joinLines, listText } from "../../operations/text/lines.js";
 import { InvalidFileError, requireUnexpired, seal, unsignedFile } from "../../protocols/exchange.js";
 import type { PublicOrganization } from "../../protocols/fabric/blocks/index.js";
@@ -54,7 +56,7 @@ export const aliasesIn = ({ hostAlias = [] }: NodeOptions): Record<string, strin
 
 /** Loads a stack that has a Fabric network. @throws UsageError */
 export async function loadFabric(stackRef: StackRef) {
-  const { plan, settings } = await loadPlanAndSettings(stackRef);
+  const { plan, settings } = await openStack(stackRef).desired();
   if (!hasFabric(plan) || !settings.fabric)
     throw new UsageError(`stack ${stackRef.stack} has no Fabric network, which this command requires`);
   return { plan, fabric: settings.fabric };

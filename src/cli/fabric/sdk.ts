@@ -3,7 +3,7 @@ import type { Operations } from "../../actions/fabric/specs.js";
 import { UsageError } from "../../operations/errors.js";
 import { onlyUser } from "../../operations/fabric/caller.js";
 import { exportableKey, readOperations } from "../../operations/fabric/operations.js";
-import { readOutput } from "../../operations/stack/stack-ref.js";
+import { readOutput } from "../../operations/stack/state.js";
 import type { ConnectionProfile } from "../../topology/fabric/plan/profile.js";
 import { type Application, keyFile, sdkBundle } from "../../topology/fabric/plan/sdk-bundle.js";
 import type { BundleExporter } from "../command-extension.js";

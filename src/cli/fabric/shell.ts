@@ -13,7 +13,7 @@ import { type TlsClient, tlsOver } from "../../actions/tls-over.js";
 import { UsageError } from "../../operations/errors.js";
 import { selectNamed } from "../../operations/fabric/caller.js";
 import { exportableKey, readOperations } from "../../operations/fabric/operations.js";
-import { loadPlan } from "../../operations/stack/stack-ref.js";
+import { openStack } from "../../operations/stack/open.js";
 import { loopbackCertificate } from "../../protocols/fabric/pki/certificate.js";
 import { interactiveDialPolicy } from "../../runtime/connection-pool.js";
 import { withRuntime } from "../../runtime/create-runtime.js";
@@ -69,7 +69,10 @@ export const shell: CliCommand<ShellOptions> = {
   dryRun: "show the identity and the nodes without starting the shell",
   json: "print {stack, organization, user, peer, orderer, status} as JSON; the program's output goes to stderr",
   async run({ stackRef, options }, organization: string, words: readonly string[]) {
-    const [plan, operations] = await Promise.all([loadPlan(stackRef), readOperations(stackRef)]);
+    const [{ plan }, operations] = await Promise.all([
+      openStack(stackRef).desired(),
+      readOperations(stackRef),
+    ]);
     const session = selectSession(plan, operations, organization, options);
     const { user } = options;
     const audit = {

@@ -1,8 +1,10 @@
 import { UsageError } from "../../operations/errors.js";
 import { loadChain } from "../../operations/fisco/load-chain.js";
 import type { Change, Outcome } from "../../operations/outcome.js";
+import { openStack } from "../../operations/stack/open.js";
 import { settingsLocation } from "../../operations/stack/project.js";
-import { exportState, type StackRef } from "../../operations/stack/stack-ref.js";
+import type { StackRef } from "../../operations/stack/stack-ref.js";
+import { exportState } from "../../operations/stack/state.js";
 import { isAir } from "../../protocols/fisco/release.js";
 import { logProgress } from "../../runtime/scope.js";
 import { networkOf, statusIn } from "../../state/status.js";
@@ -29,7 +31,7 @@ certificate stays valid until it expires or you run certs rotate-ca. The admin a
   },
   async list(stackRef) {
     const now = new Date().toISOString();
-    return deployedChain(statusIn(await exportState(stackRef))).certificates.map((one) => ({
+    return deployedChain(await openStack(stackRef).status()).certificates.map((one) => ({
       ...one,
       status: one.date ? "retired" : one.notAfter < now ? "expired" : "valid",
     }));

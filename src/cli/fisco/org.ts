@@ -13,13 +13,10 @@ import {
   projectPath,
   replacementLines,
 } from "../../operations/stack/exchange.js";
+import { openStack } from "../../operations/stack/open.js";
 import { readSettings, settingsLocation } from "../../operations/stack/project.js";
-import {
-  exportState,
-  loadPlanAndSettings,
-  type StackRef,
-  withSharedState,
-} from "../../operations/stack/stack-ref.js";
+import type { StackRef } from "../../operations/stack/stack-ref.js";
+import { exportState, withSharedState } from "../../operations/stack/state.js";
 import { joinLines } from "../../operations/text/lines.js";
 import { table } from "../../operations/text/table.js";
 import { InvalidFileError, isSealedBy, kindOf, requireUnexpired, seal } from "../../protocols/exchange.js";
@@ -68,7 +65,7 @@ async function exportFile(
   agency: string,
   { out }: { readonly out: string },
 ): Promise<Outcome> {
-  const chain = (await loadPlanAndSettings(stackRef)).plan.networks.fisco;
+  const chain = (await openStack(stackRef).desired()).plan.networks.fisco;
   const joins = chain?.invitation !== undefined;
   const names = ((joins ? chain.agencies : chain?.partners) ?? []).map(({ name }) => name);
   if (!chain || !names.includes(agency))
@@ -77,11 +74,7 @@ async function exportFile(
         ? `${agency} is not this stack's agency, which is ${names}`
         : `${agency} is not a partner of this chain; import its request first. To join another owner's chain, set fisco.invitation: pending in a new stack`,
     );
-  const {
-    csr,
-    nodeIds = {},
-    invitations = {},
-  } = deployedChain(statusIn(await exportState(stackRef))).exchanged;
+  const { csr, nodeIds = {}, invitations = {} } = deployedChain(await openStack(stackRef).status()).exchanged;
   const notApplied = new UsageError(
     `the stack file has changed; run pulumi up --stack ${stackRef.stack} first`,
   );
@@ -156,7 +149,12 @@ async function importFile(
       : newCopyPath(stackRef, `${stackRef.label}-${joins ? "invitation" : agency}.json`);
   const chain = await planWith(stackRef, { path, fingerprint }, joins ? undefined : agency);
   const before =
-    copy === present && (await loadPlanAndSettings(stackRef).catch(() => undefined))?.plan.networks.fisco;
+    copy === present &&
+    (
+      await openStack(stackRef)
+        .desired()
+        .catch(() => undefined)
+    )?.plan.networks.fisco;
   // If the stack's own copy is invalid, only the state identifies the owner, and `planWith` has compared that.
   const pinned =
     before && (invitationOf(before) ?? before.partners?.find(({ name }) => name === agency)?.request);
@@ -165,7 +163,7 @@ async function importFile(
       `${path} would replace ${copy}, but its owner's CA key has not signed it; nothing was changed`,
     );
   const changes = before ? replacementLines(copy, describe(before, agency), describe(chain, agency)) : [];
-  const removals = removedNodes(chain, statusIn(await exportState(stackRef))).map(
+  const removals = removedNodes(chain, await openStack(stackRef).status()).map(
     (name) => `warning: the next update removes ${name} permanently`,
   );
   show(joinLines(...describe(chain, agency), ...changes, ...removals, `fingerprint: ${fingerprint}`));
@@ -208,26 +206,28 @@ async function planWith(
     const values = allowed === undefined ? "" : ` (found: ${found}; allowed: ${allowed})`;
     return new UsageError(`${path}: ${message}${values}; nothing was changed. Next: ${remedy}`);
   };
-  const { plan } = await loadPlanAndSettings(stackRef, (raw) => {
-    const { partners, ...rest } = Object(raw.fisco);
-    const added =
-      partner === undefined
-        ? { invitation: resolve(path), fingerprint }
-        : {
-            partners: {
-              ...partners,
-              [partner]: { ...partners?.[partner], request: resolve(path), fingerprint },
-            },
-          };
-    return { ...raw, fisco: { ...rest, ...added } };
-  }).catch((error: unknown) => {
-    const errors = error instanceof ConfigurationError ? error.findings : [];
-    const first = errors.find(({ severity }) => severity === "error");
-    throw first ? refuse(first) : error;
-  });
+  const { plan } = await openStack(stackRef)
+    .desired((raw) => {
+      const { partners, ...rest } = Object(raw.fisco);
+      const added =
+        partner === undefined
+          ? { invitation: resolve(path), fingerprint }
+          : {
+              partners: {
+                ...partners,
+                [partner]: { ...partners?.[partner], request: resolve(path), fingerprint },
+              },
+            };
+      return { ...raw, fisco: { ...rest, ...added } };
+    })
+    .catch((error: unknown) => {
+      const errors = error instanceof ConfigurationError ? error.findings : [];
+      const first = errors.find(({ severity }) => severity === "error");
+      throw first ? refuse(first) : error;
+    });
   const chain = plan.networks.fisco;
   if (!chain) throw new UsageError(`stack ${stackRef.stack} has no FISCO BCOS chain`);
-  const [stale] = refusedFiles(chain, statusIn(await exportState(stackRef)), new Date()).filter(
+  const [stale] = refusedFiles(chain, await openStack(stackRef).status(), new Date()).filter(
     ({ path: at }) => partner === undefined || at === `fisco.partners.${partner}`,
   );
   if (stale) throw refuse(stale);

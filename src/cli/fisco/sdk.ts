@@ -1,7 +1,7 @@
 import { Option } from "commander";
 import { UsageError } from "../../operations/errors.js";
 import { loadChain } from "../../operations/fisco/load-chain.js";
-import { readOutput } from "../../operations/stack/stack-ref.js";
+import { readOutput } from "../../operations/stack/state.js";
 import {
   type AdminAccount,
   keyFiles,

@@ -22,10 +22,12 @@ import { cliCommand, type OperationRequest, operation, Refused } from "../operat
 import { startWaves } from "../power/power.js";
 import { undeployedSettings } from "../recovery/update.js";
 import { readDeployedState } from "../stack/current-state.js";
+import { loadWithLogins } from "../stack/local-settings.js";
+import { openStack } from "../stack/open.js";
 import { undeployedSources } from "../stack/pending-builds.js";
 import { readSettings } from "../stack/project.js";
 import type { StackRef } from "../stack/stack-ref.js";
-import { exportState, loadPlanAndSettings, loadWithLogins } from "../stack/stack-ref.js";
+import { exportState } from "../stack/state.js";
 import { operationsOf } from "../target.js";
 import { joinLines, listText } from "../text/lines.js";
 import { sizeText } from "../text/size.js";
@@ -258,9 +260,9 @@ async function createBackup(
 /** Copies the project, and lists what a restore would refuse about it. No fault of the project prevents the backup. */
 async function saveProject(stackRef: StackRef, state: StateExport, target: string) {
   const { raw } = readSettings(stackRef);
-  const loaded = await loadPlanAndSettings(stackRef).catch((error: unknown) =>
-    error instanceof ConfigurationError ? error : Promise.reject(error),
-  );
+  const loaded = await openStack(stackRef)
+    .desired()
+    .catch((error: unknown) => (error instanceof ConfigurationError ? error : Promise.reject(error)));
   const isValid = !(loaded instanceof ConfigurationError);
   const settings = isValid ? loaded.settings : loadWithLogins(stackRef, raw).loaded.settings;
   if (!settings) throw loaded;

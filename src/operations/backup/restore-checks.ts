@@ -19,8 +19,9 @@ import type { PlannedService } from "../../topology/plan/model/service.js";
 import { commandHooks } from "../networks.js";
 import type { Refusal } from "../operation.js";
 import { refuseStaleComparison } from "../stack/current-state.js";
+import { openStack } from "../stack/open.js";
 import { undeployedSources } from "../stack/pending-builds.js";
-import { loadPlanAndSettings, type StackRef, updateErrors } from "../stack/stack-ref.js";
+import type { StackRef } from "../stack/stack-ref.js";
 import { operationsOf } from "../target.js";
 import type { ProbedLocation } from "../target-operations.js";
 import { onOneLine } from "../text/lines.js";
@@ -111,7 +112,8 @@ export async function startRefusals(
     ...one,
     remedy: "use the backup's setting until the restore is complete",
   }));
-  return (genesis.length > 0 ? genesis : await updateErrors(stackRef, state)).map(
+  const restored = openStack({ ...stackRef, state: Promise.resolve(state) });
+  return (genesis.length > 0 ? genesis : await restored.refusals()).map(
     ({ path, message, remedy }) =>
       `${path} would stop the restored network from starting: ${message}. Remedy: ${remedy}`,
   );
@@ -203,7 +205,7 @@ export async function checkInPlace(
   });
   const reports = await operationsOf(plan).preflight(
     plan.services,
-    (await loadPlanAndSettings(stackRef)).settings,
+    (await openStack(stackRef).desired()).settings,
     manifest.network,
   );
   if (worst(reports) === "fail")

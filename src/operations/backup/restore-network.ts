@@ -21,7 +21,7 @@ import {
 import { partnerHeightArgs, partnerHeightRefusals } from "../partner-heights.js";
 import { pendingChanges } from "../recovery/update.js";
 import { selectService } from "../selection.js";
-import { requireMachinesToRecover } from "../stack/stack-ref.js";
+import { requireMachinesToRecover } from "../stack/require-plan.js";
 import { stateBackupPath } from "../stack/state-backup.js";
 import { operationsOf } from "../target.js";
 import { listText } from "../text/lines.js";

@@ -10,7 +10,8 @@ import { networkOf, statusIn } from "../../state/status.js";
 import type { Plan } from "../../topology/plan/model/plan.js";
 import { abandonment, operation, Refused, reachableQuorums, requireUnfinished } from "../operation.js";
 import { pendingChanges, volumesPhase } from "../recovery/update.js";
-import { exportState, type StackRef } from "../stack/stack-ref.js";
+import type { StackRef } from "../stack/stack-ref.js";
+import { exportState } from "../stack/state.js";
 import { operationsOf } from "../target.js";
 import { sourceRefusals, startRefusals } from "./restore-checks.js";
 import {

@@ -32,7 +32,7 @@ import {
 import { inMode, pendingChanges, runUpdate, stackToRepair } from "../recovery/update.js";
 import { selectService } from "../selection.js";
 import { readCurrentState } from "../stack/current-state.js";
-import { requireMachinesToRecover } from "../stack/stack-ref.js";
+import { requireMachinesToRecover } from "../stack/require-plan.js";
 import { operationsOf } from "../target.js";
 import { listText, onOneLine } from "../text/lines.js";
 import { namesOf } from "./plan.js";

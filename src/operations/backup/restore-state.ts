@@ -7,7 +7,8 @@ import { withCurrentContainerIds } from "../inspect/labelled.js";
 import { commandHooks } from "../networks.js";
 import { type OperationRequest, operation, Refused, reachableQuorums } from "../operation.js";
 import { refuseStaleComparison } from "../stack/current-state.js";
-import { editState, loadPlan } from "../stack/stack-ref.js";
+import { openStack } from "../stack/open.js";
+import { editState } from "../stack/state.js";
 import { laterBackups } from "./catalog.js";
 import type { Restore } from "./restore-volumes.js";
 import { openRestore, savedState } from "./restore-volumes.js";
@@ -19,7 +20,7 @@ export const restoreStateOperation = operation("restore-state", {
     const { stackRef, manifest, current } = opened;
     // Only the backup knows the program's machines.
     const machines = stackRef.machines && knownMachines(statusIn(opened.saved));
-    const plan = machines ? await loadPlan({ ...stackRef, machines }) : opened.plan;
+    const plan = machines ? (await openStack({ ...stackRef, machines }).desired()).plan : opened.plan;
     const saved = withRevocationsOf(await request.once("later", () => laterStates(opened)), opened.saved);
     const report = { backup: manifest.id, blocks: manifest.blocks };
     if (networkOf(current) !== undefined)

@@ -14,8 +14,9 @@ import { UsageError } from "../errors.js";
 import { collectStatus } from "../inspect/collect-status.js";
 import type { OperationPhase, OperationRequest, Refusal } from "../operation.js";
 import { volumesPhase } from "../recovery/update.js";
+import { openStack } from "../stack/open.js";
 import type { StackRef } from "../stack/stack-ref.js";
-import { exportState, loadPlan } from "../stack/stack-ref.js";
+import { exportState } from "../stack/state.js";
 import { operationsOf } from "../target.js";
 import { joinLines, listText } from "../text/lines.js";
 import { sizeText } from "../text/size.js";
@@ -160,7 +161,7 @@ export function fillingPhases(
     ConnectionPool.during(async (connections) =>
       work({
         stackRef,
-        plan: await loadPlan(stackRef),
+        plan: (await openStack(stackRef).desired()).plan,
         connections,
         state: await exportState(stackRef),
         store,
@@ -260,7 +261,7 @@ export function restoreResult({ stackRef, manifest: { id, blocks } }: Restore) {
     lostWrites: undefined as string[] | undefined,
   };
   const finish = async () => {
-    const plan = await loadPlan(stackRef);
+    const { plan } = await openStack(stackRef).desired();
     const { findings, unfinished } = await collectStatus(stackRef, plan, plan.services);
     // A rebuild that has waited for this restore is the next step, and no fault.
     const waiting = unfinished?.find(({ phase }) => phase === "waiting");

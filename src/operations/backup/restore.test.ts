@@ -8,7 +8,7 @@ import type { StateExport } from "../../state/export.js";
 import { savedServices } from "../../topology/plan/backup.js";
 import { commandHooks } from "../networks.js";
 import { refuseStaleComparison } from "../stack/current-state.js";
-import { exportState } from "../stack/stack-ref.js";
+import { exportState } from "../stack/state.js";
 import { restoreOperation } from "./restore.js";
 import { checkInPlace, lostRevocations } from "./restore-checks.js";
 import type { NetworkRequest, RestoreArgs } from "./restore-network.js";
@@ -16,7 +16,7 @@ import * as network from "./restore-network.js";
 import type { Restore } from "./restore-volumes.js";
 
 vi.mock("../stack/current-state.js", { spy: true });
-vi.mock("../stack/stack-ref.js", { spy: true });
+vi.mock("../stack/state.js", { spy: true });
 vi.mock("./restore-checks.js", { spy: true });
 vi.mock("./restore-network.js", { spy: true });
 

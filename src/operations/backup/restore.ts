@@ -2,10 +2,9 @@
 
 import { basename } from "node:path";
 import { entryOf, unfinishedText } from "../../state/journal.js";
-import { statusIn } from "../../state/status.js";
 import { type Operation, operation, type Procedure, requireUnfinished } from "../operation.js";
 import { refuseStaleComparison } from "../stack/current-state.js";
-import { exportState } from "../stack/stack-ref.js";
+import { openStack } from "../stack/open.js";
 import { checkInPlace, hasStarted, lostRevocations, stageOf } from "./restore-checks.js";
 import {
   describeRestore,
@@ -114,7 +113,7 @@ export const restoreOperation: Operation<RestoreArgs, RestoreFacts> = {
   kind: "restore",
   async plan(given, args) {
     // Only the state that a restore has imported can resume it, so the journal's replicas do not count.
-    const earlier = entryOf<RestoreFacts>(statusIn(await exportState(given.observed)).journal, "restore");
+    const earlier = entryOf<RestoreFacts>((await openStack(given.observed).status()).journal, "restore");
     const request = { ...given, earlier };
     if (args.abandon)
       return (hasStarted(earlier) && !keptStateOf(earlier) ? abandonRestore : rollBack).plan(request, args);

@@ -4,7 +4,7 @@ import { messageOf } from "../../runtime/ssh/errors.js";
 import { networkOf } from "../../state/status.js";
 import type { CommandContext } from "../command-context.js";
 import type { StackRef } from "../stack/stack-ref.js";
-import { exportState } from "../stack/stack-ref.js";
+import { exportState } from "../stack/state.js";
 import { nextBackup, snapshotOptions } from "./catalog.js";
 import { openStore, VolumeJob } from "./restic.js";
 import { concurrentJobs } from "./save-volumes.js";

@@ -162,8 +162,9 @@ const members: MemberLifecycle = {
     );
     return withoutCopy(request, dataInVolume(plan, status, volume, running), holder?.name);
   },
-  async watchDiscovery({ name, role }, plan, stack, runtime) {
-    if (role !== "peer" || !hasFabric(plan)) return undefined;
+  isDiscoverable: ({ role }) => role === "peer",
+  async watchDiscovery({ name }, plan, stack, runtime) {
+    if (!hasFabric(plan)) return undefined;
     const { discoverySpec, readListings, waitForDiscovery } = await import(
       "../../actions/fabric/probes/discovery.js"
     );

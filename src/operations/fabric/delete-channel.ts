@@ -21,7 +21,7 @@ import { startGuards } from "../power/power.js";
 import { planRestart, rollingRestart } from "../power/rolling-restart.js";
 import { lastCopyRefusal } from "../recovery/last-copies.js";
 import { readCurrentState } from "../stack/current-state.js";
-import { pendingSettings } from "../stack/stack-ref.js";
+import { pendingSettings } from "../stack/local-settings.js";
 import { operationsOf } from "../target.js";
 import { listText } from "../text/lines.js";
 import { offlineCommand } from "./command-hooks.js";

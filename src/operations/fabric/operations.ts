@@ -11,14 +11,10 @@ import { issuedIn } from "../../topology/fabric/state/pki.js";
 import { appliedPlan } from "../../topology/plan/model/plan.js";
 import { byName } from "../../topology/plan/names.js";
 import { UsageError } from "../errors.js";
+import { loadWithLogins } from "../stack/local-settings.js";
 import { readSettings } from "../stack/project.js";
-import {
-  exportState,
-  loadWithLogins,
-  readOutput,
-  type StackRef,
-  withSharedState,
-} from "../stack/stack-ref.js";
+import type { StackRef } from "../stack/stack-ref.js";
+import { exportState, readOutput, withSharedState } from "../stack/state.js";
 
 /**
  * Reads the secret stack output `operations`, which day-2 commands need to operate a Fabric network.

@@ -16,7 +16,8 @@ import {
   storedCollections,
 } from "../../topology/fabric/health/quorums/unreplicated.js";
 import type { PlanWithFabric } from "../../topology/fabric/plan/types.js";
-import { exportState, type StackRef } from "../stack/stack-ref.js";
+import type { StackRef } from "../stack/stack-ref.js";
+import { exportState } from "../stack/state.js";
 import { readOperations } from "./operations.js";
 
 /** Number of blocks between two lines of progress. */

@@ -7,19 +7,19 @@ import type { ConnectionPool } from "../../runtime/connection-pool.js";
 import * as volumes from "../../runtime/volume.js";
 import * as status from "../../topology/fabric/state/status.js";
 import type { RehearsedNode } from "../command-hooks.js";
-import * as stackRefs from "../stack/stack-ref.js";
+import type { StackRef } from "../stack/stack-ref.js";
+import * as states from "../stack/state.js";
 import * as operations from "./operations.js";
 import * as gaps from "./private-data-gaps.js";
 import { fabricRehearsal } from "./rehearsal.js";
 
 const plan = fabricPlanOf(referenceStack(), "prod");
-const newRehearsal = () =>
-  fabricRehearsal({} as stackRefs.StackRef, { plan, connections: {} as ConnectionPool });
+const newRehearsal = () => fabricRehearsal({} as StackRef, { plan, connections: {} as ConnectionPool });
 
 beforeEach(() => {
   vi.spyOn(tls, "probeTls").mockResolvedValue(undefined as never);
   vi.spyOn(volumes, "withVolumes").mockResolvedValue([]);
-  vi.spyOn(stackRefs, "exportState").mockResolvedValue({});
+  vi.spyOn(states, "exportState").mockResolvedValue({});
 });
 afterEach(() => void vi.restoreAllMocks());
 

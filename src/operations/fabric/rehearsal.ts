@@ -6,7 +6,6 @@ import { DeliveryDenied } from "../../actions/fabric/organization-client.js";
 import { byLabel, queryFabricNode, queryPeer } from "../../actions/fabric/probes/ledger.js";
 import { shortReason } from "../../runtime/exchange.js";
 import { withVolumes } from "../../runtime/volume.js";
-import { statusIn } from "../../state/status.js";
 import {
   isComplete,
   lackedByAll,
@@ -20,7 +19,8 @@ import type { Heights } from "../../topology/health/quorum/rules.js";
 import { startCopy } from "../backup/start-copy.js";
 import type { CommandContext } from "../command-context.js";
 import type { Rehearsal, RehearsedNode } from "../command-hooks.js";
-import { exportState, type StackRef } from "../stack/stack-ref.js";
+import { openStack } from "../stack/open.js";
+import type { StackRef } from "../stack/stack-ref.js";
 import { aloneCommand, KafkaRehearsal } from "./kafka-rehearsal.js";
 import { readOperations } from "./operations.js";
 import { readMissing, writeText } from "./private-data-gaps.js";
@@ -80,7 +80,7 @@ export function fabricRehearsal(stackRef: StackRef, context: Context): Rehearsal
       return problems;
     },
     async conclude(skipped) {
-      const status = statusIn(await exportState(stackRef));
+      const status = await openStack(stackRef).status();
       const problems = kafka.compare();
       const unchecked = [...denied].map(
         (channel) =>

@@ -27,7 +27,8 @@ import { recordedCrls } from "../../topology/fabric/state/pki.js";
 import type { PlannedService } from "../../topology/plan/model/service.js";
 import { type CommandContext, queryContainerStates, quorumWithClient } from "../command-context.js";
 import type { StartGuard } from "../command-hooks.js";
-import { exportState, type StackRef } from "../stack/stack-ref.js";
+import type { StackRef } from "../stack/stack-ref.js";
+import { exportState } from "../stack/state.js";
 import { readOperations } from "./operations.js";
 import { ordererConnections } from "./orderer-connections.js";
 

@@ -1,7 +1,6 @@
 import { ledgerVolumes } from "../../actions/fabric/ledger/ledger-volumes.js";
 import { readNodes } from "../../actions/fabric/ledger/stored-nodes.js";
 import { withVolumes } from "../../runtime/volume.js";
-import { statusIn } from "../../state/status.js";
 import { storedCollections } from "../../topology/fabric/health/quorums/unreplicated.js";
 import { hasFabric } from "../../topology/fabric/plan/types.js";
 import { wavesOf } from "../../topology/health/waves.js";
@@ -11,7 +10,7 @@ import { startGuards } from "../power/power.js";
 import { planRestart, rollingRestart } from "../power/rolling-restart.js";
 import { lastCopyRefusal } from "../recovery/last-copies.js";
 import { selectService } from "../selection.js";
-import { exportState } from "../stack/stack-ref.js";
+import { openStack } from "../stack/open.js";
 import { operationsOf } from "../target.js";
 import { offlineCommand } from "./command-hooks.js";
 import { withoutCopy } from "./private-data.js";
@@ -42,7 +41,7 @@ export const unjoinOperation = operation("channel unjoin", {
     if (stored?.problem)
       throw new Refused(`the ledgers of ${name} cannot be read: ${stored.problem}. Run npx consortium check`);
     const height = stored?.ledgers.get(channel)?.height;
-    const status = statusIn(await exportState(observed));
+    const status = await openStack(observed).status();
     const complete = Object.entries(heights).filter(([, one]) => (one[channel] ?? 0) >= (height ?? 0));
     const collections = storedCollections(
       plan.networks.fabric,

@@ -6,11 +6,12 @@ import { pending } from "../../topology/fisco/plan/partners/files.js";
 import type { FiscoNode, FiscoPlan } from "../../topology/fisco/plan/types.js";
 import type { Plan } from "../../topology/plan/model/plan.js";
 import { UsageError } from "../errors.js";
-import { loadPlan, type StackRef } from "../stack/stack-ref.js";
+import { openStack } from "../stack/open.js";
+import type { StackRef } from "../stack/stack-ref.js";
 
 /** Plans a stack that has a chain. @throws ConfigurationError for an invalid stack file, UsageError without a chain */
 export async function loadChain(stackRef: StackRef): Promise<{ plan: Plan; chain: FiscoPlan }> {
-  const plan = await loadPlan(stackRef);
+  const { plan } = await openStack(stackRef).desired();
   const chain = plan.networks.fisco;
   if (!chain) throw new UsageError(`stack ${stackRef.stack} has no FISCO BCOS chain`);
   if (chain.invitation === pending)

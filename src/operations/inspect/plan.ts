@@ -20,8 +20,10 @@ import { plainUpdate } from "../../topology/changes/update-conditions.js";
 import { droppedMachines, knownMachines, serversWithoutMachine } from "../../topology/plan/machines.js";
 import { hasExporter } from "../../topology/plan/monitoring/roles.js";
 import { updateRefusals } from "../../topology/rules/updates.js";
+import { loadWithLogins } from "../stack/local-settings.js";
 import { originOf, readSettings } from "../stack/project.js";
-import { exportState, loadWithLogins, type StackRef } from "../stack/stack-ref.js";
+import type { StackRef } from "../stack/stack-ref.js";
+import { exportState } from "../stack/state.js";
 
 /** What the next `pulumi up` will do. */
 export interface PlanReport {

@@ -22,7 +22,8 @@ import type { CommandContext } from "../command-context.js";
 import { lostMembers } from "../command-context.js";
 import { commandHooks } from "../networks.js";
 import { afterLostServers, awaitsRestore } from "../recovery/lost-services.js";
-import { loadPlan, type StackRef } from "../stack/stack-ref.js";
+import { openStack } from "../stack/open.js";
+import type { StackRef } from "../stack/stack-ref.js";
 import type { ObservedUpdate } from "../stack/state-lock.js";
 import { movedServers } from "./ssh-addresses.js";
 
@@ -208,7 +209,8 @@ export async function recommendedCommands(
 /** Returns the command that follows `recover server`. The deployed plan lacks the replacement, so this reads the stack file. */
 async function afterReplacement(stackRef: StackRef, status: Status) {
   if (status.forgottenServers.length === 0) return {};
-  const plan = await loadPlan(stackRef).catch(() => undefined);
+  const desired = openStack(stackRef).desired();
+  const plan = await desired.then(({ plan }) => plan).catch(() => undefined);
   if (!plan) return { repair: "npx consortium validate" };
   const command = afterLostServers(plan, status);
   if (awaitsRestore(plan, status)) return { awaited: command };

@@ -28,7 +28,7 @@ import {
   Refused,
   reachableQuorums,
 } from "../operation.js";
-import { exportState } from "../stack/stack-ref.js";
+import { exportState } from "../stack/state.js";
 import { operationsOf } from "../target.js";
 import { joinLines, listText } from "../text/lines.js";
 import { table } from "../text/table.js";

@@ -7,10 +7,10 @@ import { withMembers } from "../../topology/plan/sidecars.js";
 import type { CommandContext } from "../command-context.js";
 import { queryContainerStates, quorumWithClient } from "../command-context.js";
 import { UsageError } from "../errors.js";
-import { commandHooks, restartObstacles } from "../networks.js";
+import { commandHooks, discoverersOf, discoveryWatcher, restartObstacles } from "../networks.js";
 import { type OperationRequest, operation, type Refusal } from "../operation.js";
 import { selectServices } from "../selection.js";
-import { exportState } from "../stack/stack-ref.js";
+import { exportState } from "../stack/state.js";
 import { operationsOf } from "../target.js";
 import { table } from "../text/table.js";
 import type { ServiceResult } from "./power.js";
@@ -44,8 +44,9 @@ export const restartOperation = operation("restart", {
     ...refused,
     ...outages.map((message): Refusal => ({ message, accept: "outage" })),
   ],
-  procedure({ order, warnings, services, waves, work, replaying, rebuildState }, { stackRef, context }) {
-    const { stack } = stackRef;
+  procedure({ order, warnings, services, waves, work, replaying, rebuildState }, request) {
+    const { observed } = request;
+    const context = { ...request.context, watchDiscovery: discoveryWatcher(observed, request.context) };
     const restarted: ServiceResult[] = [];
     const names = services.map(({ name }) => name);
     const rows = order.map(({ service, server, quorum, reason, backWhen }, index) => [
@@ -59,7 +60,7 @@ export const restartOperation = operation("restart", {
     const run = async () =>
       rollingRestart(waves, context, (done) => restarted.push(done), {
         whileStopped: work,
-        guards: await startGuards(stackRef, context),
+        guards: await startGuards(observed, context),
       }).catch((error: unknown) => {
         const left = names.filter((name) => restarted.every(({ service }) => service !== name));
         throw new Error(
@@ -69,13 +70,14 @@ export const restartOperation = operation("restart", {
     return {
       report: { order, warnings, restarted },
       intent: [
-        `stack ${stack}: rolling restart`,
+        `stack ${observed.stack}: rolling restart`,
         ...table([["", "SERVICE", "SERVER", "QUORUM", "REASON", "READY WHEN"], ...rows], { indent: "  " }),
         ...replaying.map((name) => `${name} continues the replay that it has begun`),
         ...warnings.map((warning) => `warning: ${warning}`),
       ],
       audit: { services: names, ...(rebuildState && { rebuildState }) },
       lease: { services, others: "same channels" },
+      readsSecrets: services.some((one) => discoverersOf(one).length > 0),
       phases: [{ name: "restart", run }],
       finish: async () => ({ text: `all ${restarted.length} restarted and ready\n` }),
     };

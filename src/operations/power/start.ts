@@ -26,7 +26,7 @@ export const startOperation = operation("start", {
     stopped.length === 0 && absent.length > 0
       ? [{ message: missingText(absent), next: `pulumi up --refresh --stack ${stack}` }]
       : [],
-  procedure({ stack, stopped, paused, absent, problems }, { stackRef, context }) {
+  procedure({ stack, stopped, paused, absent, problems }, { observed, context }) {
     const names = stopped.map(({ name }) => name);
     const started: ServiceResult[] = [];
     const report = { stopped: names, absent, unreachable: [...problems.keys()], started };
@@ -46,7 +46,7 @@ export const startOperation = operation("start", {
           run: async () =>
             startWaves(wavesOf(context.plan, stopped), context, (done) => started.push(done), {
               again,
-              guards: await startGuards(stackRef, context),
+              guards: await startGuards(observed, context),
             }),
         },
       ],

@@ -1,19 +1,19 @@
 /** Lets the user's program replace the machines that `recover server` has given up. */
 
 import { machinesOnlyVariable } from "../../state/component.js";
-import { statusIn } from "../../state/status.js";
 import { pendingServers } from "../../topology/plan/machines.js";
 import type { Plan } from "../../topology/plan/model/plan.js";
 import { UsageError } from "../errors.js";
+import { openStack } from "../stack/open.js";
 import { attemptPulumi } from "../stack/pulumi.js";
 import { failureOf, showProgress } from "../stack/pulumi-output.js";
-import { exportState, type StackRef } from "../stack/stack-ref.js";
+import type { StackRef } from "../stack/stack-ref.js";
 
 /** Returns the forgotten servers that have no new machine yet. */
 export async function serversToReplace(stackRef: StackRef, plan: Plan): Promise<string[]> {
   const pending = pendingServers(plan).map(({ name }) => name);
   if (pending.length === 0) return [];
-  const { forgottenServers } = statusIn(await exportState(stackRef));
+  const { forgottenServers } = await openStack(stackRef).status();
   return pending.filter((name) => forgottenServers.includes(name));
 }
 
@@ -37,7 +37,7 @@ export async function createMachines(
       onLine: (line) => /^[-+~]+ .* (creat|delet|updat|replac)(ing|ed)\b/.test(line) && showProgress(line),
     },
   );
-  const { machines } = statusIn(await exportState(stackRef));
+  const { machines } = await openStack(stackRef).status();
   const missing = servers.filter((name) => !machines.has(name));
   if (missing.length > 0)
     throw new UsageError(

@@ -13,7 +13,7 @@ import { uncopiedLedgers } from "../inspect/unfinished.js";
 import { cliCommand, type ObservedBy, type OperationRequest, type Refusal, Refused } from "../operation.js";
 import { selectService, selectServices } from "../selection.js";
 import { readDeployedState } from "../stack/current-state.js";
-import { exportState } from "../stack/stack-ref.js";
+import { openStack } from "../stack/open.js";
 import { operationsOf } from "../target.js";
 import { assessMember } from "./assess-member.js";
 import { lastCopyRefusals } from "./last-copies.js";
@@ -36,7 +36,7 @@ export type ObservedMember = ObservedBy<typeof observeMember>;
 export async function observeRebuild(request: RecoverNodeRequest, args: RecoverNodeArgs) {
   const { stackRef, observed, context, earlier, accepted } = request;
   const { plan } = context;
-  const selected = selectMembers(request, args, statusIn(await exportState(observed)));
+  const selected = selectMembers(request, args, await openStack(observed).status());
   await operationsOf(plan).requireDurableVolumes(selected);
   const prepared = plan.services.filter(
     (one) => earlier?.facts.includes(one.name) && !selected.includes(one),

@@ -11,7 +11,8 @@ import { quorumOfService } from "../../topology/plan/backup.js";
 import { registryRole } from "../../topology/plan/images/registry-role.js";
 import type { Plan } from "../../topology/plan/model/plan.js";
 import type { PlannedService } from "../../topology/plan/model/service.js";
-import { loadPlanAndSettings, type StackRef } from "../stack/stack-ref.js";
+import { openStack } from "../stack/open.js";
+import type { StackRef } from "../stack/stack-ref.js";
 import { operationsOf } from "../target.js";
 
 /** Returns the servers that do not respond, and the pods that cannot run, unless these wait for the repair. */
@@ -58,7 +59,7 @@ export async function imageRefusals(
   const registry = plan.services.find(({ role }) => role === registryRole);
   if (registry && unreachable.includes(registry.server))
     return [`${subject} while ${registry.server}, which runs the stack's registry, is unreachable`];
-  const { settings } = await loadPlanAndSettings(stackRef);
+  const { settings } = await openStack(stackRef).desired();
   const reports = await operationsOf(plan).preflight(lacking, settings, status.networkId);
   const failed = reports.map((one) => ({
     ...one,

@@ -1,4 +1,3 @@
-import { statusIn } from "../../state/status.js";
 import { quorumRulesOf } from "../../topology/networks.js";
 import { backupMethodOf } from "../../topology/plan/backup.js";
 import type { CommandContext } from "../command-context.js";
@@ -11,7 +10,8 @@ import {
   type Procedure,
   type Refusal,
 } from "../operation.js";
-import { exportState, type StackRef } from "../stack/stack-ref.js";
+import { openStack } from "../stack/open.js";
+import type { StackRef } from "../stack/stack-ref.js";
 import { joinLines } from "../text/lines.js";
 import { unreplicatedText } from "./lost-services.js";
 import { type ObservedMember, type ObservedRebuild, observeRebuild, quorumOf } from "./observe-rebuild.js";
@@ -157,7 +157,7 @@ function rebuildPhase(
     update: () => rebuildMode(rebuilt, updated, context),
     async run(signal) {
       await runUpdate(updated, signal, "--refresh");
-      const waiting = statusIn(await exportState(stackRef)).waiting.map(({ line }) => line);
+      const waiting = (await openStack(stackRef).status()).waiting.map(({ line }) => line);
       await Promise.all(
         rebuilt.map((one) => waitUntilRebuilt(one, quorumOf(context.plan, one), context, waiting)),
       );

@@ -22,8 +22,9 @@ import {
   reachableQuorums,
 } from "../operation.js";
 import { readCurrentState, refuseStaleComparison } from "../stack/current-state.js";
+import { requireServerTarget } from "../stack/require-plan.js";
 import type { StackRef } from "../stack/stack-ref.js";
-import { editState, exportState, requireServerTarget } from "../stack/stack-ref.js";
+import { editState, exportState } from "../stack/state.js";
 import { saveStateBackup, stateBackupPath } from "../stack/state-backup.js";
 import { joinLines, listText } from "../text/lines.js";
 import { afterLostServers, lostServices, unreplicatedText } from "./lost-services.js";

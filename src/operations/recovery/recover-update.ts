@@ -25,7 +25,7 @@ import {
 import { acceptStaleState, readCurrentState } from "../stack/current-state.js";
 import { callBackend, streamPulumi } from "../stack/pulumi.js";
 import type { StackRef } from "../stack/stack-ref.js";
-import { editState, exportState } from "../stack/stack-ref.js";
+import { editState, exportState } from "../stack/state.js";
 import { observeUpdate } from "../stack/state-lock.js";
 import { joinLines, listText } from "../text/lines.js";
 

@@ -21,16 +21,13 @@ import { UsageError } from "../errors.js";
 import { movedServers } from "../inspect/ssh-addresses.js";
 import { commandHooks } from "../networks.js";
 import { type OperationPhase, type OperationRequest, type Refusal, Refused } from "../operation.js";
+import { pendingSettings, settingsDifferentFrom } from "../stack/local-settings.js";
+import { openStack } from "../stack/open.js";
 import { undeployedSources } from "../stack/pending-builds.js";
 import { attemptPulumi, streamPulumi } from "../stack/pulumi.js";
+import { requireMachinesToRecover } from "../stack/require-plan.js";
 import type { StackRef } from "../stack/stack-ref.js";
-import {
-  exportState,
-  pendingSettings,
-  requireMachinesToRecover,
-  settingsDifferentFrom,
-  updateErrors,
-} from "../stack/stack-ref.js";
+import { exportState } from "../stack/state.js";
 import { imageRefusals, unreachableServers, withQuorums } from "./prerequisites.js";
 
 /** Refuses a stack file whose update would change more than the recovery needs. */
@@ -97,7 +94,7 @@ export async function stackToRepair(
     const status = statusIn(state);
     if (accepted.includes("pending-changes") || isReverted(given, status))
       throwOnErrors(given.label, genesisConflicts(plan, status));
-    throwOnErrors(given.label, await updateErrors(given, state));
+    throwOnErrors(given.label, await openStack(observed).refusals());
     const moved = movedServers(plan, status).map(({ name, message }) => ({
       message: `${name}: ${message}`,
       next: `pulumi up --stack ${given.stack}`,

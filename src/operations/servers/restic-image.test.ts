@@ -3,7 +3,8 @@ import * as load from "../../actions/images/load.js";
 import type { ConnectionPool } from "../../runtime/connection-pool.js";
 import type { StateExport } from "../../state/export.js";
 import type { Plan } from "../../topology/plan/model/plan.js";
-import * as stackRefs from "../stack/stack-ref.js";
+import type { StackRef } from "../stack/stack-ref.js";
+import * as states from "../stack/state.js";
 import { serverBackup } from "./backup.js";
 import * as sandbox from "./sandbox.js";
 
@@ -36,7 +37,7 @@ function prunedServer(image: { name: string; repoDigest?: string }, ...more: Ret
     ...more,
   ];
   const state: StateExport = { deployment: { resources } };
-  vi.spyOn(stackRefs, "withSharedState").mockImplementation((one) => ({
+  vi.spyOn(states, "withSharedState").mockImplementation((one) => ({
     ...one,
     state: Promise.resolve(state),
   }));
@@ -49,7 +50,7 @@ function prunedServer(image: { name: string; repoDigest?: string }, ...more: Ret
         ? pull(script)
         : "sha256:1".repeat(pull.mock.calls.length + loads.mock.calls.length),
   } as unknown as ConnectionPool;
-  const site = { stackRef: { folder: "/project" } as stackRefs.StackRef, state, connections };
+  const site = { stackRef: { folder: "/project" } as StackRef, state, connections };
   const operations = serverBackup({ stack: "prod", servers: [], services: [] } as unknown as Plan);
   return { site, operations, pull, loads, deliver: () => operations.deliverImage?.("s1", site) };
 }

@@ -13,7 +13,7 @@ import { imageName, registryHost } from "../../topology/plan/images/reference.js
 import type { Plan } from "../../topology/plan/model/plan.js";
 import { UsageError } from "../errors.js";
 import { programFolderOf } from "../stack/project.js";
-import { exportState, withSharedState } from "../stack/stack-ref.js";
+import { exportState, withSharedState } from "../stack/state.js";
 import type { ImageSite } from "../target-operations.js";
 
 /** Returns a server with its restic image. @throws UsageError if it has none */

@@ -14,7 +14,8 @@ import { type Labelled, listLabelled, removeLabelled } from "../inspect/labelled
 import { orphans } from "../inspect/orphans.js";
 import { qualifiedName } from "../inspect/volume-use.js";
 import { decidePurge } from "../recovery/purge-decision.js";
-import { loadPlanAndSettings, type StackRef } from "../stack/stack-ref.js";
+import { openStack } from "../stack/open.js";
+import type { StackRef } from "../stack/stack-ref.js";
 import type { RetainedData, VolumeInventory } from "../target-operations.js";
 
 /** Finds the volumes and Docker networks that a destroyed stack has left on its servers. */
@@ -113,7 +114,7 @@ async function runScript(what: string, servers: readonly SshHost[], scriptFor: (
  * is skipped with a warning if it is unreachable, because it may have been decommissioned.
  */
 async function serversWithVolumes(stackRef: StackRef, state: StateExport) {
-  const { plan, settings } = await loadPlanAndSettings(stackRef);
+  const { plan, settings } = await openStack(stackRef).desired();
   const inFile = Object.keys(settings.servers).map((name) => ({ name, ssh: sshTarget(settings, name) }));
   const { servers: deployed = [], formerServers = [] } = statusIn(state).teardown ?? {};
   const known: SshHost[] = [...plan.servers, ...inFile, ...deployed, ...formerServers];

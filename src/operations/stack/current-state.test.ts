@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { referenceStack } from "../../../test/support/topology/stack.js";
 import { readCurrentState } from "./current-state.js";
-import { loadPlan } from "./stack-ref.js";
+import { openStack } from "./open.js";
 
 test.each([
   { firstExport: "echo {}", outcome: "read" },
@@ -25,7 +25,7 @@ test.each([
     const config = Object.entries(referenceStack()).map(([key, value]) => [`consortium:${key}`, value]);
     writeFileSync(stackRef.file, JSON.stringify({ config: Object.fromEntries(config) }));
     pulumi(firstExport);
-    const plan = await loadPlan(stackRef);
+    const { plan } = await openStack(stackRef).desired();
     pulumi("echo {}");
     expect(await readCurrentState(stackRef, plan).then(() => "read", String)).toEqual(outcome);
   },

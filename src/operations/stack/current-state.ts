@@ -13,7 +13,8 @@ import { unfinishedIn, unfinishedText } from "../../state/journal.js";
 import { networkOf, statusIn } from "../../state/status.js";
 import type { Plan } from "../../topology/plan/model/plan.js";
 import { UsageError } from "../errors.js";
-import { exportState, plannedWithoutState, type StackRef } from "./stack-ref.js";
+import type { StackRef } from "./stack-ref.js";
+import { exportState } from "./state.js";
 
 /**
  * Exports the stack's state and checks that it is current. Used by commands that make changes based on it.
@@ -22,7 +23,7 @@ import { exportState, plannedWithoutState, type StackRef } from "./stack-ref.js"
 export async function readCurrentState(stackRef: StackRef, plan: Plan): Promise<StateExport> {
   const state = await exportState(stackRef);
   // Such a plan can differ from the network, for example in how it addresses the members.
-  if (plannedWithoutState.has(stackRef.file))
+  if (plan.isPlannedWithoutState || stackRef.isResolvedWithoutState)
     throw new UsageError(
       "the state backend did not respond in time at first; nothing was changed. Run the command again. If the backend is slow, set CONSORTIUM_TIMEOUT_FACTOR=3",
     );

@@ -7,7 +7,8 @@ import { z } from "zod";
 import { type StateExport, versionOf } from "../../state/export.js";
 import { statusIn } from "../../state/status.js";
 import { fileBackend } from "./pulumi.js";
-import { exportState, type StackRef } from "./stack-ref.js";
+import type { StackRef } from "./stack-ref.js";
+import { exportAgain } from "./state.js";
 
 /** An update, refresh or destroy that has not ended. */
 export interface ObservedUpdate {
@@ -35,8 +36,7 @@ export async function observeUpdate(
   const live = holders.find((one) => one.state === "running");
   if (live || (holders.length === 0 && !isInterrupted)) return live;
   // The run may be on another machine, or may have ended since the state was read.
-  const { state: _shared, ...unshared } = stackRef;
-  const later = await exportState(unshared).then(versionOf, () => undefined);
+  const later = await exportAgain(stackRef).then(versionOf, () => undefined);
   const holder = holders.find((one) => one.state === "unknown") ?? holders[0];
   if (later !== undefined && later !== versionOf(state)) return { ...holder, state: "running" };
   return holder ?? { state: locks && later !== undefined ? "killed" : "unknown" };

@@ -5,7 +5,8 @@ import { parse } from "yaml";
 import { inventoryFile } from "../../../dev/lab/lab.js";
 import { ignoringPartners } from "../../../dev/lab/partners/owner.js";
 import { withAccepted } from "../../../src/actions/risks.js";
-import { loadPlan, resolveStack } from "../../../src/operations/stack/stack-ref.js";
+import { resolveStack } from "../../../src/operations/stack/locate.js";
+import { openStack } from "../../../src/operations/stack/open.js";
 import { seal } from "../../../src/protocols/exchange.js";
 import { checkoutPath, root } from "../../../src/runtime/checkout.js";
 import { volumeDirectory } from "../../../src/runtime/volume-directory.js";
@@ -54,7 +55,9 @@ async function send(from: LabStack, to: LabStack, file: string): Promise<void> {
 
 /** Connects to the agency's nodes with its own SDK certificate. */
 async function connectToAgency(stack: LabStack) {
-  const { networks } = await loadPlan(await resolveStack({ cwd: stack.folder, stack: stack.name }));
+  const { networks } = (
+    await openStack(await resolveStack({ cwd: stack.folder, stack: stack.name })).desired()
+  ).plan;
   const { stdout } = await stack.pulumiUnlogged(
     "stack",
     "output",

@@ -2,7 +2,7 @@
 
 import { vi } from "vitest";
 import { fiscoCommandHooks } from "../../../src/operations/fisco/command-hooks.js";
-import * as stackRefs from "../../../src/operations/stack/stack-ref.js";
+import * as localSettings from "../../../src/operations/stack/local-settings.js";
 import type { FakeStack, Situation } from "./stack.js";
 
 export const oldServer = { name: "o1", host: "old", machine: "old", planned: false, reason: "timeout" };
@@ -19,7 +19,7 @@ export const ofAnyRestore: Situation[] = [
   [
     "the stack file has a pending change",
     "--accept pending-changes",
-    () => vi.spyOn(stackRefs, "pendingSettings").mockReturnValue(["tier: trial → economy"]),
+    () => vi.spyOn(localSettings, "pendingSettings").mockReturnValue(["tier: trial → economy"]),
   ],
   [
     "the state has another network",

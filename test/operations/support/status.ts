@@ -5,7 +5,8 @@ import { collectStatus } from "../../../src/operations/inspect/collect-status.js
 import type { StackReport } from "../../../src/operations/inspect/unfinished.js";
 import * as prerequisites from "../../../src/operations/recovery/prerequisites.js";
 import * as operations from "../../../src/operations/servers/operations.js";
-import { loadDeployedPlan, resolveStack } from "../../../src/operations/stack/stack-ref.js";
+import { resolveStack } from "../../../src/operations/stack/locate.js";
+import { openStack } from "../../../src/operations/stack/open.js";
 import { formatRecord } from "../../../src/state/records.js";
 import { settingsOutput, settingsType } from "../../../src/state/settings.js";
 import type { Plan } from "../../../src/topology/plan/model/plan.js";
@@ -56,7 +57,7 @@ export async function realStatus({ folder, nodes }: FakeStack): Promise<StackRep
     },
   }));
   const stackRef = await resolveStack({ stack: "dev", cwd: folder });
-  const plan = await loadDeployedPlan(stackRef);
+  const plan = await openStack(stackRef).deployed();
   vi.mocked(collectStatus).mockReset();
   const report = await collectStatus(stackRef, plan, plan.services).finally(() => inspect.mockRestore());
   vi.mocked(collectStatus).mockResolvedValue({ findings: [] } as never);

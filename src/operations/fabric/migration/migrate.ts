@@ -27,9 +27,12 @@ import {
 } from "../../operation.js";
 import { selectService } from "../../selection.js";
 import { readDeployedState } from "../../stack/current-state.js";
+import type { RawStackConfig } from "../../stack/local-settings.js";
+import { openStack } from "../../stack/open.js";
 import { readSettings } from "../../stack/project.js";
-import type { RawStackConfig, StackRef } from "../../stack/stack-ref.js";
-import { editState, loadPlanAndSettings, requireServerTarget } from "../../stack/stack-ref.js";
+import { requireServerTarget } from "../../stack/require-plan.js";
+import type { StackRef } from "../../stack/stack-ref.js";
+import { editState } from "../../stack/state.js";
 import { joinLines, listText } from "../../text/lines.js";
 import { readOperations } from "../operations.js";
 import { restoreObstacles } from "./channels.js";
@@ -160,9 +163,7 @@ async function loadMigration(
     throw new UsageError(
       `the stack file of ${stackRef.stack} has no Fabric network on ${from}. To resume a migration, restore the stack file that you used to start it`,
     );
-  const { plan: target } = await loadPlanAndSettings(stackRef, (written) =>
-    migratedStack(direction, written),
-  );
+  const { plan: target } = await openStack(stackRef).desired((written) => migratedStack(direction, written));
   if (!hasFabric(target)) throw new Error("the target plan has no Fabric network");
   const { administrators, channels, orderers } = await readOperations(stackRef);
   const systemChannel = systemChannelOf(consensus);

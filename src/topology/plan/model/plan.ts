@@ -41,6 +41,8 @@ export interface Plan {
   readonly partners?: readonly PlannedPartner[];
   /** The channels with their deployed policies. Set only in the plans of commands; read it with `channelsOf`. */
   readonly deployedChannels?: readonly Channel[];
+  /** Set if a command planned the stack like a new one, because its state could not be read. */
+  readonly isPlannedWithoutState?: true;
   /** Absent if the stack has no backup settings. */
   readonly backup?: { readonly maxAgeMs: number };
   readonly thresholds: Thresholds;
