@@ -63,7 +63,7 @@ test("a member with a negative size is rejected instead of causing an endless lo
   bytes.write("        ", 512 + 148, "latin1");
   const sum = bytes.subarray(512, 1024).reduce((total, byte) => total + byte, 0);
   bytes.write(`${sum.toString(8).padStart(6, "0")}\0 `, 512 + 148, "latin1");
-  await expect(list(bytes)).rejects.toThrow("the member at byte 512 has no valid size");
+  await expect(list(bytes)).rejects.toThrow(/no tar header at byte 512: .*invalid size/);
 });
 
 test("a header with a wrong checksum is rejected", async () => {

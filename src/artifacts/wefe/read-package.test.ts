@@ -186,7 +186,7 @@ describe("an invalid package is rejected", () => {
         await truncate(path, 5000);
       },
       message: "the package cannot be read",
-      found: /the file ends inside the member/,
+      found: /the file ends before the end of the archive/,
     },
     {
       name: "zipped.tar",
