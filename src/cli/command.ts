@@ -48,8 +48,6 @@ interface Declaration {
   readonly accepts?: readonly Risk[];
   /** The name in the audit log. Default: the command's name. */
   readonly auditName?: string;
-  /** Runs this subcommand if none is named. */
-  readonly isDefault?: true;
   /** Makes `--stack` mandatory. */
   readonly requiresStackName?: true;
 }

@@ -63,7 +63,7 @@ test.each<{ fault: Fault }>([{ fault: "no-channel" }, { fault: "flood" }])(
   async ({ fault }) => {
     const down = await startServer({ authorized: agent.publicKey, fault });
     const file = writeStackFile(folder, { up1: up.target, down1: down.target });
-    for (const command of ["service list", "service stats", "images", "logs"]) {
+    for (const command of ["service list", "service stats", "images list", "logs"]) {
       const { status, stdout, stderr } = await call([
         ...command.split(" "),
         ...selecting(file),

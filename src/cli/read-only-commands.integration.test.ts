@@ -77,8 +77,8 @@ test("stats shows usage and limits", async () => {
   expect(code).toBe(0);
 }, 120_000);
 
-test("images lists the containers' images and reports a server that is down", async () => {
-  const { code, stdout, stderr } = await consortium(["images", "kafka1", "bar*", "--json"]);
+test("images list shows the containers' images and reports a server that is down", async () => {
+  const { code, stdout, stderr } = await consortium(["images", "list", "kafka1", "bar*", "--json"]);
   expect(JSON.parse(stdout)).toMatchObject([
     {
       service: "kafka1",

@@ -46,7 +46,7 @@ interface Registration {
 export function register(parent: Command, declared: AnyCommand, registration: Registration): void {
   const { name, summary, description = `${summary}.`, details = "" } = declared;
   const command = parent
-    .command(name, { isDefault: "isDefault" in declared })
+    .command(name)
     .summary(summary)
     .description(description)
     .showHelpAfterError(

@@ -18,8 +18,8 @@ can exceed the disk usage, because services share images and images share layers
 ${selectionHelp}
 
 Examples:
-  npx consortium images --stack prod
-  npx consortium images --stack prod 'role:peer' --json | jq '.[] | {service, id}'
+  npx consortium images list --stack prod
+  npx consortium images list --stack prod 'role:peer' --json | jq '.[] | {service, id}'
 
 Exit status:
   0  success
@@ -39,7 +39,6 @@ export interface ImageRow extends Partial<Omit<ServerImage, "id">> {
 
 const list: CliCommand = {
   name: "list",
-  isDefault: true,
   summary: "List container images",
   description: "List the images of the stack's containers on all servers.",
   details,
@@ -59,10 +58,8 @@ export const images: ParentCommand = {
   name: "images",
   summary: "List, pin or export container images",
   details: `
-Without a subcommand, the command lists the images that run.
-
 Examples:
-  npx consortium images --stack prod
+  npx consortium images list --stack prod
   npx consortium images pin --stack prod
   npx consortium images export --stack prod archives`,
   subcommands: [list, pin, exportImages, ...imageCommands],
