@@ -8,29 +8,21 @@ import { createCommandLease, withLease } from "../actions/records/lease.js";
 import { readStoredState } from "../actions/records/stored-state.js";
 import { Silences } from "../actions/silences.js";
 import type { WatchedQuorum } from "../actions/specs.js";
-import { type ConnectionPool, isUnreachable } from "../runtime/connection-pool.js";
-import type { ContainerAction, Runtime } from "../runtime/runtime.js";
+import { isUnreachable } from "../runtime/connection-pool.js";
+import type { ContainerAction } from "../runtime/runtime.js";
 import { logWarning } from "../runtime/scope.js";
 import { messageOf } from "../runtime/ssh/errors.js";
 import { affectedChannels, channelsOf } from "../topology/health/availability/channels.js";
 import { wavesOf } from "../topology/health/waves.js";
-import type { Plan } from "../topology/plan/model/plan.js";
 import type { PlannedQuorum } from "../topology/plan/model/quorum.js";
 import type { PlannedService } from "../topology/plan/model/service.js";
 import { isMonitoringOnly } from "../topology/plan/monitoring/roles.js";
-import type { QuorumClients } from "./command-hooks.js";
+import type { StartContext } from "./command-hooks.js";
 import { UsageError } from "./errors.js";
 import { listText } from "./text/lines.js";
 
 /** A stack's plan and the connections to its servers, for commands that start and stop services. */
-export interface CommandContext {
-  readonly plan: Plan;
-  /** Connections to its servers. */
-  readonly connections: ConnectionPool;
-  /** Access to its services over those connections. */
-  readonly runtime: Runtime;
-  /** Client certificates for members of quorums that require one. */
-  readonly clients: QuorumClients;
+export interface CommandContext extends StartContext {
   /** Absent if the stack has no monitoring. */
   readonly silences?: Silences;
   /** Calls the hook `watchDiscovery` of each network type. */

@@ -121,6 +121,7 @@ export interface StartContext {
   readonly plan: Plan;
   readonly connections: ConnectionPool;
   readonly runtime: Runtime;
+  /** Client certificates for members of quorums that require one. */
   readonly clients: QuorumClients;
 }
 

@@ -45,7 +45,7 @@ export function namesFrom(root: string, file: string, module: string): string[] 
 }
 
 function isTest(file: string): boolean {
-  return /\.test\.ts$|(^|\/)testing(\.ts$|\/)|^test\//.test(file);
+  return /\.test\.ts$|^dev\/.*\/testing(\.ts$|\/)|^test\//.test(file);
 }
 
 function target(from: string, name: string): string {

@@ -29,7 +29,7 @@ import type {
   RebuiltPeers,
   Relays,
 } from "../../topology/fabric/state/specs.js";
-import type { GateMember, WatchedQuorum } from "../specs.js";
+import type { GateMember, ServiceReadySpec, WatchedQuorum } from "../specs.js";
 import type { TlsClient } from "../tls-over.js";
 
 /** The certificate (PEM) and private key of the identity that performs the operation. */
@@ -194,12 +194,7 @@ export interface OperatedOrganization {
 }
 
 /** `gate:CouchDB`: waits until CouchDB responds on its own server, and checks that its peer can use it. */
-export interface CouchDBReadySpec {
-  /** The container's ID, so that the gate runs again when it is replaced. */
-  readonly id?: string;
-  readonly name: string;
-  readonly container: string;
-  readonly server: HostOrPod;
+export interface CouchDBReadySpec extends Pick<ServiceReadySpec, "id" | "name" | "container" | "server"> {
   /** HTTP port on the server's loopback address. */
   readonly port: number;
   /** The user name with which the peer logs in to CouchDB. */

@@ -1,5 +1,6 @@
 import type { Finding } from "../../../../../config/findings.js";
 import { keyFinding } from "../findings.js";
+import { applyEdits, type TextEdit } from "./text-edits.js";
 import type { Overlaid, OverlayChange } from "./types.js";
 
 /** The new upstream of a location (WeFe deployment manual, 7.13). */
@@ -41,7 +42,7 @@ export function overlayNginx(file: string, text: string, upstreams: readonly Ups
   const { passes, groups } = routesOf(tokens(text));
   const changes: OverlayChange[] = [];
   const findings: Finding[] = [];
-  const edits: { from: number; to: number; text: string }[] = [];
+  const edits: TextEdit[] = [];
   for (const { location, host, port } of upstreams) {
     const matching = passes.filter(({ path }) => foldersOf(path).includes(location));
     if (matching.length === 0) findings.push(noLocation(file, location));
@@ -64,10 +65,7 @@ export function overlayNginx(file: string, text: string, upstreams: readonly Ups
       changes.push({ file, key: `location ${path} proxy_pass`, from, to });
     }
   }
-  let result = text;
-  for (const edit of edits.sort((a, b) => b.from - a.from))
-    result = result.slice(0, edit.from) + edit.text + result.slice(edit.to);
-  return { text: result, changes, findings };
+  return { text: applyEdits(text, edits), changes, findings };
 }
 
 /** Splits into words, quoted strings, `{`, `}` and `;`. Comments are dropped. */

@@ -2,6 +2,7 @@ import { isMap, isScalar, isSeq, LineCounter, type Node, parseDocument, type Sca
 import type { Finding } from "../../../../../config/findings.js";
 import { keyFinding } from "../findings.js";
 import { yamlProblem } from "../yaml-problem.js";
+import { applyEdits, type TextEdit } from "./text-edits.js";
 import type { Overlaid, OverlayChange } from "./types.js";
 
 /** A value to set. Its path consists of keys, 0-based indices, or `[]` for every item of a list. */
@@ -26,7 +27,7 @@ export function overlayYaml(file: string, text: string, settings: readonly YamlS
   }
   const changes: OverlayChange[] = [];
   const findings: Finding[] = [];
-  const edits: { from: number; to: number; text: string }[] = [];
+  const edits: TextEdit[] = [];
   for (const { path, value } of settings) {
     const found = document.contents === null ? [] : scalarsAt(document.contents, path, "");
     if (found.length === 0)
@@ -45,10 +46,7 @@ export function overlayYaml(file: string, text: string, settings: readonly YamlS
       changes.push({ file, key, from: before, to: String(value) });
     }
   }
-  let result = text;
-  for (const edit of edits.sort((a, b) => b.from - a.from))
-    result = result.slice(0, edit.from) + edit.text + result.slice(edit.to);
-  return { text: result, changes, findings };
+  return { text: applyEdits(text, edits), changes, findings };
 }
 
 interface Found {
