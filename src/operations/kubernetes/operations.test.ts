@@ -81,3 +81,24 @@ test("a namespace that the state's network did not claim is one difference", asy
     { name: "ConfigMap consortium-records", expected: "network beef", found: "network 3f9a" },
   ]);
 });
+
+test("a namespace of another stack is refused", async () => {
+  objects = { [`${namespace}/configmaps/consortium-records`]: { data: { stack: "test", network: "3f9a" } } };
+  await expect(operations.requireOwnership()).rejects.toThrow("belongs to stack test, not prod");
+});
+
+test("a pod must not stop while its claim is being deleted", async () => {
+  const { services } = clusterPlan({ "cluster.context": context });
+  const claim = {
+    metadata: {
+      name: "prod-kafka1-data",
+      deletionTimestamp: "2026-01-01T00:00:00Z",
+      labels: { "consortium.pod": "kafka1" },
+    },
+    spec: { volumeName: "pv" },
+  };
+  objects = { [`${namespace}/persistentvolumeclaims`]: { items: [claim] } };
+  await expect(operations.requireDurableVolumes(services)).rejects.toThrow(
+    "prod-kafka1-data is being deleted",
+  );
+});

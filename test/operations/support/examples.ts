@@ -56,7 +56,7 @@ export interface Example {
 
 const { operationsOf } = target;
 
-function withTarget(changes: Partial<Record<keyof TargetOperations, unknown>>): void {
+export function withTarget(changes: Partial<Record<keyof TargetOperations, unknown>>): void {
   vi.spyOn(target, "operationsOf").mockImplementation((plan) => Object.assign(operationsOf(plan), changes));
 }
 

@@ -18,6 +18,9 @@ interface FakeNode {
   /** Whether it fails its probes although it runs. */
   isBroken: boolean;
   isUnreachable?: true;
+  /** Whether its process exits as soon as it is started. */
+  crashes?: true;
+  exitCode?: number;
   hasHungChaincode?: boolean;
   /** Further fields of its probe's result. */
   faults?: Pick<MemberProbeResult, "expired" | "validFrom" | "problem" | "hangs"> & { serves?: false };
@@ -74,10 +77,14 @@ export class FakeNodes {
     const node = this.get(name);
     if (node.isUnreachable) throw new Error("no route to host");
     const handle: Partial<ServiceHandle> = {
-      state: async () => ({ status: node.status, restarts: 0 }),
+      state: async () => ({
+        status: node.status,
+        restarts: 0,
+        ...(node.exitCode !== undefined && { exitCode: node.exitCode }),
+      }),
       async perform(action) {
         effects.record(`${action} ${name}`);
-        node.status = action === "stop" ? "exited" : "running";
+        node.status = action === "stop" || node.crashes ? "exited" : "running";
       },
       remove: async () => effects.record(`remove ${name}`),
       dial: async () => new PassThrough(node.hasHungChaincode ? { transform() {} } : {}),

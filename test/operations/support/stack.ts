@@ -92,6 +92,10 @@ export class FakeStack {
   secretsProvider: object | undefined;
   /** Whether another operator holds the lease. */
   isLeased = false;
+  /** Runs whenever the lease is requested, which is first after the confirmation. */
+  onLease: (() => unknown) | undefined;
+  /** Whether the state and the servers' records can be read. */
+  isOnline = true;
   /** What `status` finds. */
   readonly findings: StatusFinding[] = [];
   /** Restore it to make the image archives missing. */
@@ -208,7 +212,7 @@ export class FakeStack {
     if (command === "whoami") return json({ url: "s3://state" });
     if (command === "config") return json({ objectValue: backup });
     if (subcommand === "output" && name in this.outputs) return json(this.outputs[name]);
-    if (subcommand === "export")
+    if (subcommand === "export" && this.isOnline)
       return json({
         deployment: {
           resources: this.resources,
@@ -242,12 +246,14 @@ export class FakeStack {
       time: "2026-01-01T00:00:00Z",
     };
     const store: Partial<RecordStore> = {
-      acquireLease: async () =>
-        servers.map((server) => ({
+      acquireLease: async () => {
+        this.onLease?.();
+        return servers.map((server) => ({
           server,
           left: [],
           ...(this.isLeased && { held: { seconds: 9, holder } }),
-        })),
+        }));
+      },
       releaseLease: async () => {},
       appendEvent: async (event) => {
         if (!this.events) throw new Error("disk full");
@@ -265,7 +271,10 @@ export class FakeStack {
       replicas: ({ name }) =>
         servers.map((server) => ({
           name: server,
-          read: async () => ({ network: "3f9a", record: this.records.get(`${server} ${name}`) as never }),
+          read: async () => {
+            if (!this.isOnline) throw new Error("no route to host");
+            return { network: "3f9a", record: this.records.get(`${server} ${name}`) as never };
+          },
           write: async (value) => {
             if (name !== "journal")
               this.effects.record(`${value ? "write" : "delete"} record ${name} on ${server}`);

@@ -1,0 +1,894 @@
+# The safety checks of each file: calls and conditions that refuse or wait, to protect data, keys or availability.
+# `npm run safety-checks` deletes each one, and verifies that its test fails.
+#
+#   call     The beginning of a call or an `if` statement. White space is ignored.
+#   nth      Which one, if several begin like this.
+#   instead  What a deleted call returns. Default: a resolved promise. A deleted condition is false.
+#   test     The test file.
+#   title    A regular expression that matches the failing test's title, including its `describe` blocks.
+
+src/operations/runner.ts:
+  - call: if (confirmed.refused.length
+    test: test/operations/runner.test.ts
+    title: service stop .* writes nothing
+  - call: if (current.refused.length
+    test: test/operations/runner.test.ts
+    title: service stop .* writes nothing
+  - call: if (!isProcedure<Facts>(procedure)
+    test: test/operations/unsafe.test.ts
+    title: plan changes after the confirmation
+  - call: withQuorumLock(
+    instead: underLease()
+    test: test/operations/runner.test.ts
+    title: service stop .* writes nothing
+  - call: conflictsOf(
+    instead: '[]'
+    test: test/operations/runner.test.ts
+    title: during migrate:copy
+  - call: if (!found)
+    test: test/operations/unsafe.test.ts
+    title: no journal can be read
+  - call: hasPendingOperations(
+    instead: 'false'
+    test: test/operations/unsafe.test.ts
+    title: an update was killed
+  - call: checkSigners(
+    instead: '{ findings: [] }'
+    test: test/operations/replaced-server.test.ts
+    title: while a signer is unavailable
+  - call: observeClock(
+    test: test/operations/unsafe.test.ts
+    title: clock is wrong
+  - call: requireLease(
+    nth: 1
+    test: test/operations/unsafe.test.ts
+    title: hibernate stops if the lease is lost
+  - call: if (statusIn(state).journal.serial
+    test: test/operations/unsafe.test.ts
+    title: another command writes the journal
+  - call: requireLease(
+    nth: 2
+    test: test/operations/unsafe.test.ts
+    title: recover update stops if the lease is lost
+
+src/operations/operation.ts:
+  - call: refusals(observed)
+    instead: '[]'
+    test: test/operations/unfit-members.test.ts
+    title: service stop refuses a node
+
+src/operations/command-context.ts:
+  - call: withLease(
+    instead: work()
+    test: test/operations/runner.test.ts
+    title: service stop .* writes nothing
+  - call: if (problems.size
+    test: src/operations/power/power.test.ts
+    title: an unreachable server aborts
+
+src/operations/stack/current-state.ts:
+  - call: if (plan.isPlannedWithoutState
+    test: src/operations/stack/current-state.test.ts
+    title: computed with the state
+  - call: requireCurrentState(
+    nth: 1
+    test: test/operations/backup.test.ts
+    title: the state is stale
+  - call: requireCurrentState(
+    nth: 2
+    test: test/operations/restore.test.ts
+    title: in place changes nothing if the state is stale
+  - call: requireCurrent(
+    test: test/operations/backup.test.ts
+    title: the state is stale
+  - call: readCurrentState(
+    instead: exportState(stackRef)
+    test: test/operations/backup.test.ts
+    title: the state is stale
+
+src/operations/stack/require-plan.ts:
+  - call: requireMachines(
+    test: test/operations/unsafe.test.ts
+    title: recover node is refused if the machine
+
+src/operations/stack/state.ts:
+  - call: requireFormat(
+    test: test/operations/unsafe.test.ts
+    title: a later release has written the state
+  - call: if (validated
+    test: test/operations/restore.test.ts
+    title: the state changes during the checks
+
+src/operations/stack/exchange.ts:
+  - call: requireReplaceable(
+    nth: 1
+    test: src/operations/stack/exchange.test.ts
+    title: a received file
+  - call: requireReplaceable(
+    nth: 2
+    test: src/operations/stack/exchange.test.ts
+    title: an export does not replace
+
+src/operations/power/hibernation.ts:
+  - call: operationsOf(plan).requireDurableVolumes(
+    test: test/operations/unsafe.test.ts
+    title: hibernate is refused if a volume
+  - call: unableToWake(
+    instead: '[]'
+    test: test/operations/unfit-members.test.ts
+    title: would not wake
+  - call: partnerOutages(
+    instead: '[]'
+    test: test/operations/unsafe.test.ts
+    title: other owners need the orderers
+  - call: startGuards(
+    instead: '[]'
+    test: test/operations/unsafe.test.ts
+    title: wake stops if a start would undo
+  - call: waitForRecorded(
+    test: test/operations/hibernation.test.ts
+    title: a ledger is lower
+  - call: lostMembers(
+    instead: '[]'
+    test: test/operations/unsafe.test.ts
+    title: wake is refused if a member has lost
+
+src/operations/power/power.ts:
+  - call: operationsOf(context.plan).requireDurableVolumes(
+    test: test/operations/unsafe.test.ts
+    title: a volume is deleted after the checks
+  - call: checkStart(
+    test: test/operations/fabric-start.test.ts
+    title: do not start, even with
+  - call: guard.before(
+    test: test/operations/bad-day.test.ts
+    title: holds the peers that it starts
+  - call: prepareStart(
+    test: test/operations/fisco-start.test.ts
+    title: no node starts .* a ledger cannot be read
+  - call: waitUntilUp(
+    test: test/operations/unsafe.test.ts
+    title: a member does not become ready
+  - call: waitUntilServing(
+    test: test/operations/unsafe.test.ts
+    title: service start fails if a service outside
+  - call: checkStarted(
+    test: test/operations/unsafe.test.ts
+    title: service start stops a node again
+  - call: guard.after(
+    test: test/operations/unsafe.test.ts
+    title: service start stops a node again
+
+src/operations/power/restart.ts:
+  - call: planRestart(
+    instead: '{ order: [], warnings: [], refused: [] }'
+    test: test/operations/unfit-members.test.ts
+    title: service restart does not count
+  - call: restartObstacles(
+    instead: '[]'
+    test: test/operations/bad-day.test.ts
+    title: revocation of a peer is pending
+  - call: discoveryWatcher(
+    instead: undefined
+    test: test/operations/restart.test.ts
+    title: a peer that is not discovered
+  - call: startGuards(
+    instead: '[]'
+    test: test/operations/unsafe.test.ts
+    title: restart stops if a start would undo
+
+src/operations/power/rolling-restart.ts:
+  - call: mayRestart(
+    nth: 1
+    instead: '{ ok: true, warnings: [] }'
+    test: src/operations/power/rolling-restart.test.ts
+    title: the restart plan lists
+  - call: unableToRestart(
+    instead: '[]'
+    test: test/operations/unfit-members.test.ts
+    title: service restart refuses a node
+  - call: outagesOfStopping(
+    instead: '[]'
+    test: test/operations/restart.test.ts
+    title: the chaincode of another hangs
+  - call: operationsOf(context.plan).requireDurableVolumes(
+    test: test/operations/unsafe.test.ts
+    title: restart is refused if a volume
+  - call: checkStart(
+    test: test/operations/fabric-start.test.ts
+    title: are not restarted
+  - call: waitUntilDispensable(
+    test: test/operations/restart.test.ts
+    title: service restart .* stops no further peer
+  - call: guard.before(
+    test: test/operations/unsafe.test.ts
+    title: restart stops if a start would undo
+  - call: checkStarted(
+    test: test/operations/unsafe.test.ts
+    title: service restart stops a node again
+  - call: discovered?.(
+    test: test/operations/restart.test.ts
+    title: a peer that is not discovered
+  - call: waitUntilServing(
+    test: test/operations/unsafe.test.ts
+    title: service restart fails if a service outside
+  - call: prepareStart(
+    test: test/operations/unsafe.test.ts
+    title: restarts no sealer
+  - call: waitUntilRecovered(
+    test: test/operations/backup.test.ts
+    title: no other node stops after one has failed
+  - call: mayRestart(
+    nth: 2
+    instead: '{ ok: true }'
+    test: test/operations/unsafe.test.ts
+    title: another one fails after the confirmation
+
+src/operations/power/start.ts:
+  - call: startGuards(
+    instead: '[]'
+    test: test/operations/bad-day.test.ts
+    title: holds the peers that it starts
+
+src/operations/power/stop.ts:
+  - call: operationsOf(plan).requireDurableVolumes(
+    test: test/operations/unsafe.test.ts
+    title: stop is refused if a volume
+  - call: evaluateStopImpact(
+    instead: '[]'
+    test: test/operations/unfit-members.test.ts
+    title: service stop does not count on an orderer
+
+src/operations/backup/create.ts:
+  - call: readDeployedState(
+    instead: '{ state: await observed.state, network: "3f9a" }'
+    test: test/operations/backup.test.ts
+    title: the state is stale
+  - call: if (hasPendingOperations(
+    test: test/operations/backup.test.ts
+    title: an update is running
+  - call: secretsProviderOf(state)
+    nth: 1
+    instead: undefined
+    test: test/operations/backup.test.ts
+    title: only a stack in Pulumi Cloud
+  - call: missingSnapshots(
+    instead: '[]'
+    test: test/operations/backup.test.ts
+    title: a snapshot is deleted
+  - call: if (statusIn(later)
+    test: test/operations/backup.test.ts
+    title: the stack is updated
+  - call: requireLease(
+    test: test/operations/unsafe.test.ts
+    title: backup create stops if the lease
+
+src/operations/backup/plan.ts:
+  - call: faultsOf(
+    instead: new Map()
+    test: test/operations/bad-day.test.ts
+    title: with .?peer1.* stops only what
+  - call: restartObstacles(
+    instead: '[]'
+    test: test/operations/bad-day.test.ts
+    title: revocation of a peer is pending
+  - call: planRestart(
+    instead: '{ warnings: [], refused: [] }'
+    test: test/operations/ledgers.test.ts
+    title: 'saves the last running peer: false'
+  - call: unableToRestart(
+    instead: '[]'
+    test: test/operations/unfit-members.test.ts
+    title: leaves the only orderer running
+
+src/operations/backup/ledgers.ts:
+  - call: waitForHeights(
+    nth: 1
+    instead: initial
+    test: test/operations/backup.test.ts
+    title: raft.* lacks a block of .?trade
+  - call: waitForHeights(
+    nth: 2
+    test: test/operations/backup.test.ts
+    title: raft.* lacks a block of .?trade
+
+src/operations/backup/save-volumes.ts:
+  - call: job.probe(
+    test: test/operations/backup.test.ts
+    title: cannot reach the repository
+  - call: checkOwnData(
+    instead: '{}'
+    test: test/operations/backup.test.ts
+    title: damaged private data store
+  - call: catchUp(
+    test: test/operations/backup.test.ts
+    title: raft.* lacks a block of .?trade
+  - call: soundCopy(
+    instead: first
+    test: test/operations/bad-day.test.ts
+    title: another orderer is saved
+  - call: if (running.length
+    test: test/operations/backup.test.ts
+    title: the node starts while
+
+src/operations/backup/sound-copy.ts:
+  - call: missingBlocks(
+    instead: '[]'
+    test: test/operations/bad-day.test.ts
+    title: another orderer is saved
+  - call: damageIn(
+    instead: '[]'
+    test: test/operations/backup.test.ts
+    title: with an old block damaged
+
+src/operations/backup/catalog.ts:
+  - call: missingSnapshots(store, latest)
+    instead: '[]'
+    test: test/operations/unsafe.test.ts
+    title: backup prune stops
+
+src/operations/backup/rehearse.ts:
+  - call: lackingSpace(
+    instead: '[]'
+    test: test/operations/rehearse.test.ts
+    title: a disk without a reserve
+
+src/operations/backup/restic.ts:
+  - call: requireRestic(
+    test: test/operations/backup.test.ts
+    title: restic is Debian
+
+src/operations/backup/restore.ts:
+  - call: networkRefusals(restore, undefined)
+    nth: 1
+    instead: '[]'
+    test: test/operations/restore.test.ts
+    title: new servers changes nothing if a server has data
+  - call: refuseStaleComparison(
+    test: test/operations/restore.test.ts
+    title: in place changes nothing if the state is stale
+  - call: lostRevocations(
+    instead: '[]'
+    test: test/operations/restore.test.ts
+    title: only a ledger has a revocation
+  - call: checkInPlace(
+    instead: '{ refusals: [], hasRoom: true }'
+    test: test/operations/restore.test.ts
+    title: cannot reach the repository
+  - call: networkRefusals(restore, undefined)
+    nth: 2
+    instead: '[]'
+    test: test/operations/restore.test.ts
+    title: in place changes nothing if a former server has data
+  - call: networkRefusals(restore, restore.earlier)
+    instead: '[]'
+    test: test/operations/bad-day.test.ts
+    title: continues on an exchanged server
+  - call: if (earlier?.facts.isRollback)
+    test: src/operations/backup/restore.test.ts
+    title: during a rollback
+
+src/operations/backup/restore-network.ts:
+  - call: newerBackupRefusals(
+    instead: '[]'
+    test: test/operations/bad-day.test.ts
+    title: an ambiguous latest
+  - call: backupRefusals(
+    nth: 1
+    instead: '[]'
+    test: test/operations/restore.test.ts
+    title: new servers changes nothing if a repository is damaged
+  - call: backupRefusals(
+    nth: 2
+    instead: '[]'
+    test: test/operations/unsafe.test.ts
+    title: neither resumed from a damaged backup
+  - call: hooks.partners.restoreRefusals?.(
+    instead: '[]'
+    test: test/operations/restore.test.ts
+    title: new servers changes nothing if other owners
+  - call: requireMachinesToRecover(
+    test: test/operations/unsafe.test.ts
+    title: discard-data is refused if the machine
+  - call: hooks.backup.undoneByRestore?.(
+    instead: '[]'
+    test: test/operations/restore.test.ts
+    title: new servers changes nothing if it would undo
+  - call: startRefusals(
+    instead: '[]'
+    test: test/operations/restore-settings.test.ts
+    title: have run a newer version
+  - call: pendingChanges(
+    instead: '[]'
+    test: test/operations/restore.test.ts
+    title: new servers changes nothing if the stack file
+  - call: sourceRefusals(
+    instead: '[]'
+    test: test/operations/unsafe.test.ts
+    title: discard-data is refused if a chaincode
+  - call: restoreRefusals(
+    instead: '[]'
+    test: test/operations/restore.test.ts
+    title: new servers changes nothing if a server has data
+  - call: gapRefusals(
+    instead: '[]'
+    test: test/operations/bad-day.test.ts
+    title: a peer that a backup lacks starts empty
+  - call: partnerHeightRefusals(
+    instead: '[]'
+    test: test/operations/restore.test.ts
+    title: a partner is one block ahead
+
+src/operations/backup/restore-checks.ts:
+  - call: genesisConflicts(
+    instead: '[]'
+    test: test/operations/restore-settings.test.ts
+    title: has a backup from kafka
+  - call: restored.refusals(
+    instead: '[]'
+    test: test/operations/restore-settings.test.ts
+    title: have run a newer version
+  - call: refuseStaleComparison(
+    test: test/operations/restore.test.ts
+    title: a lost state may have had later
+  - call: hooks.backup.revocations?.findUnrecorded(
+    test: test/operations/restore.test.ts
+    title: only a ledger has a revocation
+  - call: operationsOf(plan).preflight(
+    instead: '[]'
+    test: test/operations/unsafe.test.ts
+    title: the preflight fails
+  - call: job.probe(
+    test: test/operations/restore.test.ts
+    title: cannot reach the repository
+  - call: lackingSpace(needs
+    instead: '[]'
+    test: test/operations/unsafe.test.ts
+    title: does not fit on a disk
+  - call: checkRepositories(
+    instead: '[]'
+    test: test/operations/restore.test.ts
+    title: only reading all data shows damage
+
+src/operations/backup/restore-phases.ts:
+  - call: requireAcceptedLoss(
+    test: test/operations/restore.test.ts
+    title: if private data is lost, until
+  - call: requireBlocks(
+    test: test/operations/bad-day.test.ts
+    title: restored ledgers have other hashes
+
+src/operations/backup/restore-rollback.ts:
+  - call: if (!kept)
+    test: test/operations/unsafe.test.ts
+    title: nor rolled back
+  - call: startRefusals(
+    instead: '[]'
+    test: test/operations/unsafe.test.ts
+    title: the previous data could not start
+  - call: pendingChanges(
+    instead: '[]'
+    test: test/operations/unsafe.test.ts
+    title: abandon is refused if the stack file
+  - call: sourceRefusals(
+    instead: '[]'
+    test: test/operations/unsafe.test.ts
+    title: abandon is refused if a chaincode
+
+src/operations/backup/restore-service.ts:
+  - call: requireBlocks(
+    test: test/operations/unsafe.test.ts
+    title: the restored ledger has other blocks
+  - call: requireMachinesToRecover(
+    test: test/operations/unsafe.test.ts
+    title: peer0 is refused if the machine
+  - call: readCurrentState(
+    test: test/operations/restore.test.ts
+    title: one service changes nothing if the state is stale
+  - call: if (earlier &&
+    test: test/operations/restore.test.ts
+    title: excludes other restores
+  - call: hooks.partners.restoreRefusals?.(
+    instead: '[]'
+    test: test/operations/restore.test.ts
+    title: one service changes nothing if other owners
+  - call: newerBackupRefusals(
+    instead: '[]'
+    test: test/operations/ledgers.test.ts
+    title: latest is refused if a partial
+  - call: backupRefusals(
+    instead: '[]'
+    test: test/operations/restore.test.ts
+    title: one service changes nothing if a repository is damaged
+  - call: stackToRepair(
+    instead: stackRef
+    test: test/operations/restore.test.ts
+    title: the status rules out the update
+  - call: dataRefusals(
+    instead: '[]'
+    test: test/operations/restore.test.ts
+    title: its volume has data
+  - call: pendingChanges(
+    instead: '[]'
+    test: test/operations/restore.test.ts
+    title: one service changes nothing if the stack file
+  - call: if (extra.length
+    test: test/operations/ledgers.test.ts
+    title: not seeded if .?its backup has
+  - call: compareBlocks(
+    instead: '{ differing: [], unreadable: [] }'
+    test: test/operations/restore.test.ts
+    title: the network has another history
+  - call: volumesInUse(
+    instead: '[]'
+    test: test/operations/restore.test.ts
+    title: its volume has data
+
+src/operations/backup/restore-state.ts:
+  - call: if (networkOf(current)
+    test: test/operations/restore.test.ts
+    title: never replaces an existing state
+  - call: refuseStaleComparison(
+    test: test/operations/unsafe.test.ts
+    title: state stops if the state is stale
+
+src/operations/backup/restore-volumes.ts:
+  - call: requireFormat(
+    test: test/operations/unsafe.test.ts
+    title: a later release has created the backup
+  - call: if (network !== own)
+    test: test/operations/restore.test.ts
+    title: new servers changes nothing if the state has another
+  - call: missingSnapshots(
+    instead: '[]'
+    test: test/operations/restore.test.ts
+    title: new servers changes nothing if a snapshot is missing
+  - call: checkRepositories(
+    instead: '[]'
+    test: test/operations/restore.test.ts
+    title: new servers changes nothing if a repository is damaged
+  - call: missingBlocks(
+    instead: '[]'
+    test: test/operations/restore.test.ts
+    title: new servers changes nothing if a snapshot lacks
+  - call: lackingSpace(
+    instead: '[]'
+    test: test/operations/restore.test.ts
+    title: a disk is too small
+  - call: if (savedFor(job).bytes
+    test: test/operations/restore.test.ts
+    title: downloaded data disappears
+
+src/operations/recovery/assess-member.ts:
+  - call: refuseDataLoss(
+    test: test/operations/unsafe.test.ts
+    title: a majority has lost its data
+  - call: if (bootstrapMarkersIn(
+    test: test/operations/unsafe.test.ts
+    title: the quorum never ran
+
+src/operations/recovery/delete-volumes.ts:
+  - call: readCurrentState(
+    instead: stackRef.state ?? {}
+    test: test/operations/unsafe.test.ts
+    title: volumes delete is refused if the state is stale
+  - call: lastCopyRefusals(
+    instead: '[]'
+    test: test/operations/unsafe.test.ts
+    title: the volume has the last copy
+  - call: reasonsToKeepVolumes(
+    instead: '[]'
+    test: src/cli/runner.test.ts
+    title: the nodes do not respond
+
+src/operations/recovery/observe-rebuild.ts:
+  - call: operationsOf(plan).requireDurableVolumes(
+    test: test/operations/unsafe.test.ts
+    title: node is refused if a volume
+  - call: stackToRepair(
+    instead: stackRef
+    test: test/operations/advice.test.ts
+    title: a new SSH address
+  - call: readDeployedState(
+    instead: '{ state: await observed.state, network: "3f9a" }'
+    test: test/operations/unsafe.test.ts
+    title: node is refused if the state is stale
+  - call: pendingChanges(
+    instead: '[]'
+    test: test/operations/unsafe.test.ts
+    title: node is refused if the stack file
+  - call: if (uncopiedLedgers(
+    test: test/operations/ledgers.test.ts
+    title: backup create is refused after a failed move
+  - call: unplannedLedgers(
+    instead: '[]'
+    test: test/operations/ledgers.test.ts
+    title: votes in a channel
+  - call: lastCopyRefusals(
+    instead: '[]'
+    test: test/operations/ledgers.test.ts
+    title: needs no acceptance for private data
+
+src/operations/recovery/purge.ts:
+  - call: readCurrentState(
+    instead: observed.state
+    test: test/operations/unsafe.test.ts
+    title: purge is refused if the state is stale
+  - call: refuseForeignResources(
+    test: src/cli/runner.test.ts
+    title: refuses to destroy the program
+  - call: if (decision.kind
+    test: src/cli/runner.test.ts
+    title: removes only the component's containers
+  - call: refuseDependents(
+    test: src/cli/runner.test.ts
+    title: depends on the network
+  - call: refusePartners(
+    test: src/cli/runner.test.ts
+    title: a stack that has partners
+  - call: partnerCheck.run(
+    test: src/cli/runner.test.ts
+    title: a stack that has partners
+
+src/operations/recovery/rebuild-member.ts:
+  - call: waitForQuorum(
+    test: test/operations/unsafe.test.ts
+    title: the rebuilt member does not become ready
+
+src/operations/recovery/recover-node.ts:
+  - call: members.flatMap(memberRefusals)
+    instead: '[]'
+    test: test/operations/ledgers.test.ts
+    title: votes in a channel
+  - call: failedAdditions(
+    instead: '[]'
+    test: test/operations/unsafe.test.ts
+    title: a new member has failed
+  - call: waitUntilRebuilt(
+    test: test/operations/unsafe.test.ts
+    title: the rebuilt member does not become ready
+
+src/operations/recovery/recover-server.ts:
+  - call: readCurrentState(
+    instead: observed.state
+    test: test/operations/unsafe.test.ts
+    title: server is refused if the state is stale
+  - call: refuseStaleComparison(
+    test: test/operations/unsafe.test.ts
+    title: unreachable-servers is refused if the state is stale
+  - call: recoverServerRefusals(
+    nth: 1
+    instead: '[]'
+    test: test/operations/unsafe.test.ts
+    title: the server responds
+  - call: probe(known)
+    instead: '{ kind: "nothing" }'
+    test: test/operations/unsafe.test.ts
+    title: the server responds
+
+src/operations/recovery/recover-update.ts:
+  - call: readCurrentState(
+    instead: observed.state
+    test: test/operations/unsafe.test.ts
+    title: update is refused if the state is stale
+  - call: observeUpdate(
+    test: test/operations/advice.test.ts
+    title: whose state changes is running
+
+src/operations/recovery/update.ts:
+  - call: undeployedSources(
+    instead: '[]'
+    test: test/operations/unsafe.test.ts
+    title: node is refused if a chaincode
+  - call: genesisConflicts(
+    instead: '[]'
+    test: test/operations/unsafe.test.ts
+    title: a genesis setting has changed
+  - call: openStack(observed).refusals(
+    instead: '[]'
+    test: test/operations/restore.test.ts
+    title: the status rules out the update
+  - call: movedServers(
+    instead: '[]'
+    test: test/operations/advice.test.ts
+    title: a new SSH address
+  - call: requireMachinesToRecover(
+    test: test/operations/unsafe.test.ts
+    title: node is refused if the machine
+  - call: unreachableRefusals(
+    instead: '[]'
+    test: test/operations/unsafe.test.ts
+    title: another member's server is unreachable
+  - call: imageRefusals(
+    instead: '[]'
+    test: test/operations/unsafe.test.ts
+    title: its image cannot be delivered
+
+src/operations/fabric/delete-channel.ts:
+  - call: lastCopyRefusal(
+    instead: '[]'
+    test: src/operations/refusals.test.ts
+    title: 'channel delete is refused: .?last copy'
+  - call: startGuards(
+    instead: '[]'
+    test: test/operations/unsafe.test.ts
+    title: delete stops if a start would undo
+  - call: if (problems.length
+    test: test/operations/unsafe.test.ts
+    title: a node keeps the ledger
+  - call: if (hasSystemChannel(
+    test: test/operations/ledgers.test.ts
+    title: on Kafka
+  - call: if (earlier &&
+    test: test/operations/unsafe.test.ts
+    title: another deletion is unfinished
+  - call: readCurrentState(
+    instead: observed.state
+    test: test/operations/unsafe.test.ts
+    title: channel delete is refused if the state is stale
+  - call: if (channels.some(
+    test: test/operations/ledgers.test.ts
+    title: trade is in use
+  - call: pendingSettings(
+    instead: '[]'
+    test: test/operations/unsafe.test.ts
+    title: channel delete is refused if the stack file
+  - call: planRestart(
+    instead: '{ warnings: [], refused: [] }'
+    test: test/operations/unsafe.test.ts
+    title: delete is refused if a node would not start
+
+src/operations/fabric/unjoin.ts:
+  - call: if (!hasFabric(plan)
+    test: test/operations/ledgers.test.ts
+    title: an unjoin is refused if .?peer1
+  - call: if (stored?.problem)
+    test: test/operations/unsafe.test.ts
+    title: the peer's ledgers cannot be read
+  - call: withoutCopy(
+    instead: '[]'
+    test: test/operations/ledgers.test.ts
+    title: but not the private data
+  - call: planRestart(
+    instead: '{ warnings: [], refused: [] }'
+    test: test/operations/unsafe.test.ts
+    title: unjoin is refused if a node would not start
+  - call: lastCopyRefusal(
+    instead: '[]'
+    test: test/operations/ledgers.test.ts
+    title: but not the private data
+  - call: startGuards(
+    instead: '[]'
+    test: test/operations/unsafe.test.ts
+    title: unjoin stops if a start would undo
+
+src/operations/fabric/recovery/assess.ts:
+  - call: blocksAtRisk(
+    instead: '[]'
+    test: src/operations/fabric/recovery/recovery.test.ts
+    title: a peer ahead
+
+src/operations/fabric/recovery/run.ts:
+  - call: partnerHeightRefusals(
+    instead: '[]'
+    test: src/operations/refusals.test.ts
+    title: 'recover quorum is refused: .?forks'
+  - call: stackToRepair(
+    instead: stackRef
+    test: test/operations/unsafe.test.ts
+    title: quorum is refused if a chaincode
+  - call: readDeployedState(
+    instead: '{ state: await observed.state }'
+    test: test/operations/unsafe.test.ts
+    title: quorum is refused if the state is stale
+  - call: if (works &&
+    test: test/operations/unsafe.test.ts
+    title: the quorum works
+  - call: if (!works &&
+    test: test/operations/unsafe.test.ts
+    title: a peer is ahead
+  - call: sharedOrdering(
+    instead: '[]'
+    test: test/operations/unsafe.test.ts
+    title: partners may be ahead
+  - call: pendingChanges(
+    instead: '[]'
+    test: test/operations/unsafe.test.ts
+    title: quorum is refused if the stack file
+  - call: waitUntilQuorumHealthy(
+    test: test/operations/unsafe.test.ts
+    title: do not form a quorum
+  - call: if (refused.length
+    test: test/operations/unsafe.test.ts
+    title: a peer gets ahead
+
+src/operations/fabric/migration/migrate.ts:
+  - call: readDeployedState(
+    instead: '{ state: await observed.state, network: "3f9a" }'
+    test: test/operations/unsafe.test.ts
+    title: migrate is refused if the state is stale
+  - call: findMigrationObstacles(
+    instead: '[]'
+    test: test/operations/unsafe-migration.test.ts
+    title: a node is stopped
+  - call: unappliedNames(
+    instead: '[]'
+    test: test/operations/unsafe-migration.test.ts
+    title: under other names
+  - call: restoreObstacles(
+    instead: '[]'
+    test: test/operations/unsafe-migration.test.ts
+    title: a channel accepts transactions
+
+src/operations/fabric/migration/run.ts:
+  - call: if (ended.length
+    test: test/operations/unsafe-migration.test.ts
+    title: had to be killed
+  - call: pollUntil(
+    test: test/operations/unsafe-migration.test.ts
+    title: a peer lacks blocks
+  - call: if (down.length
+    test: test/operations/unsafe-migration.test.ts
+    title: a node is stopped
+  - call: if (expires.getTime()
+    test: test/operations/unsafe-migration.test.ts
+    title: about to expire
+  - call: insufficientSpace(
+    instead: undefined
+    test: test/operations/unsafe-migration.test.ts
+    title: no room for the backups
+  - call: channelObstacles(
+    instead: '[]'
+    test: test/operations/unsafe-migration.test.ts
+    title: cannot sign
+
+src/operations/fabric/migration/channels.ts:
+  - call: pollUntil(
+    test: test/operations/unsafe-migration.test.ts
+    title: do not enter maintenance mode
+
+src/operations/inspect/labelled.ts:
+  - call: refuseErrors(
+    nth: 1
+    test: test/operations/unsafe.test.ts
+    title: a server cannot say whether
+
+src/operations/servers/previous-data.ts:
+  - call: requireLease(
+    test: test/operations/unsafe.test.ts
+    title: deletes no data after the lease
+
+src/operations/kubernetes/operations.ts:
+  - call: checkNamespaceOwner(
+    nth: 1
+    test: src/operations/kubernetes/operations.test.ts
+    title: a namespace of another stack
+  - call: refuseTerminatingClaims(
+    test: src/operations/kubernetes/operations.test.ts
+    title: its claim is being deleted
+  - call: waitUntil(
+    test: src/operations/kubernetes/helper-pods.test.ts
+    title: fails with its log
+
+src/operations/fabric/start-guard.ts:
+  - call: this.#requirePublished(
+    test: test/operations/unsafe.test.ts
+    title: starts nothing while .?the orderers run
+  - call: holdPeers(
+    test: test/operations/bad-day.test.ts
+    title: holds the peers that it starts
+  - call: this.#publish(
+    nth: 1
+    test: test/operations/unsafe.test.ts
+    title: starts nothing while .?the orderers run
+  - call: requirePeersStopped(
+    test: test/operations/unsafe.test.ts
+    title: starts nothing while .?peers run
+  - call: this.#requireKeys(
+    nth: 1
+    test: test/operations/unsafe.test.ts
+    title: starts nothing while .?no node runs
+  - call: this.#publish(
+    nth: 2
+    test: test/operations/unsafe.test.ts
+    title: stops the orderers again

@@ -1,0 +1,130 @@
+/** The checks that an update runs before it changes anything, and around each member. */
+
+// biome-ignore assist/source/organizeImports: it mocks the SDK for the other modules.
+import { type Situation, update } from "./engine.js";
+import { generateKeyPairSync } from "node:crypto";
+import { beforeAll, describe, expect, test } from "vitest";
+import { formatRecord } from "../../src/state/records.js";
+import {
+  storedAction,
+  storedCommand,
+  storedJournal,
+  storedRecord,
+  storedResource,
+} from "../support/state/stored.js";
+import { stored } from "../support/test-ca.js";
+import { referencedStack } from "./stack.js";
+
+const { fabric, ...rest } = referencedStack();
+const { organization, orderers } = fabric.ordering;
+const raft = {
+  ...rest,
+  accept: [],
+  fabric: { ...fabric, ordering: { type: "etcdraft", organization, orderers } },
+};
+
+describe("a rolling update", () => {
+  const [first, second, third] = [0, 1, 2].map((index) => `orderer${index}.example.com`) as [
+    string,
+    string,
+    string,
+  ];
+  const peer = "peer0.org1.example.com";
+  const guards = ["fabric-teardown", "destroy-check"];
+  let events: string[];
+
+  beforeAll(async () => {
+    const { publicKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
+    events = await update(raft, {
+      state: [
+        // The second orderer gets a new key, and an interrupted update has deleted the third one's guard.
+        stored(`${second}-tls-key-2`, { publicKeyPem: publicKey.export({ type: "spki", format: "pem" }) }),
+        storedAction("gate:InSync", {}, {}, `${third}-in-sync`),
+        storedAction("gate:Service", {
+          name: "any",
+          server: { name: "o1" },
+          data: { volumes: [`test-${first}-ledger`] },
+        }),
+        ...guards.map((name) => storedResource("command:local:Command", name)),
+      ],
+      created: guards,
+      replaced: { [first]: "orderers", [peer]: "peers-Org1" },
+      updated: ["revision", `test-${third}`],
+      outputs: {
+        [`${peer}-in-sync`]: { result: { container: "new" } },
+        preflight: { result: { unchecked: ["o1"] } },
+      },
+    });
+  }, 120_000);
+
+  test.each([
+    ["check-revision", "keep fabric-id"],
+    ["check-clock", "keep fabric-id"],
+    ["check-lease", "keep fabric-id"],
+    ["untracked-containers", "keep fabric-id"],
+    ["engine-preflight", `stop ${first}`],
+    ["empty-start-check orderers", `stop ${first}`],
+    ["start-check", `stop ${first}`],
+    ["gate:Ready orderers", `stop ${first}`],
+    [`quorum-check ${first}`, `stop ${first}`],
+    [`rekey-check ${second}`, `keep test-${second}`],
+    [`quorum-check ${third}`, `change test-${third}`],
+    ["health-check orderers", "keep orderers-healthy"],
+    [`quorum-check ${peer}`, `stop ${peer}`],
+    [`availability-check ${peer}`, `stop ${peer}`],
+    [`await-discovery ${peer}`, "keep peers-Org1-healthy"],
+  ])("finishes %s before it reaches %s", (check, change) => {
+    expect(events).toContain(change);
+    expect(events.slice(0, events.indexOf(change))).toContain(check);
+  });
+
+  test("checks the lease again before it records a revision", () => {
+    expect(events.slice(events.indexOf("keep fabric-id"), events.indexOf("change revision"))).toContain(
+      "check-lease",
+    );
+  });
+
+  test.each(guards)("does not replace %s", (name) => {
+    expect(events).toContainEqual(
+      expect.stringContaining(`refuse ${name}: replacing ${name} would tear the network down`),
+    );
+  });
+});
+
+const machine = (name: string) =>
+  storedAction("server:Machine", { name, id: "i-1", resource: "vm", addresses: {} });
+const failing = (action: string) => ({ results: { [action]: new Error(`${action} failed`) } });
+
+test.each<[string, string, Situation]>([
+  [
+    "a later release has written the state",
+    "has format 99",
+    { state: [storedRecord(formatRecord.name, { format: 99 })] },
+  ],
+  [
+    "a destroy is unfinished",
+    "partly destroyed",
+    { state: [storedCommand("teardown", { servers: [], data: "delete" })] },
+  ],
+  [
+    "a restore is unfinished",
+    "Next: npx consortium restore",
+    { state: [storedJournal("restore", "download")] },
+  ],
+  ["the state is stale", "check-revision failed", failing("check-revision")],
+  ["another operator holds the lease", "check-lease failed", failing("check-lease")],
+  [
+    "it would downgrade the orderers",
+    "may have started Fabric 3.1",
+    { state: [storedRecord("orderers-version-status", { started: { version: "3.1", images: [] } })] },
+  ],
+  [
+    "Pulumi would delete a machine whose host key is now in the stack file",
+    "would delete the machine with its data",
+    { state: [machine("o1"), storedResource("consortium:server:Server", "o1")] },
+  ],
+])("an update registers no resource if %s", async (_, reason, situation) => {
+  const events: string[] = [];
+  await expect(update(raft, situation, events)).rejects.toThrow(reason);
+  expect(events.filter((one) => /^(keep|change)/.test(one))).toEqual([]);
+});
