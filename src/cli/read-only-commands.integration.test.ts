@@ -78,7 +78,7 @@ test("stats shows usage and limits", async () => {
 }, 120_000);
 
 test("images list shows the containers' images and reports a server that is down", async () => {
-  const { code, stdout, stderr } = await consortium(["images", "list", "kafka1", "bar*", "--json"]);
+  const { code, stdout, stderr } = await consortium(["images list", "kafka1", "bar*", "--json"]);
   expect(JSON.parse(stdout)).toMatchObject([
     {
       service: "kafka1",
