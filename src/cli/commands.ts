@@ -12,15 +12,15 @@ import { hibernate } from "./commands/hibernate.js";
 import { images } from "./commands/images.js";
 import { init } from "./commands/init.js";
 import { block, tx } from "./commands/ledger.js";
-import { ps } from "./commands/list.js";
+import { list } from "./commands/list.js";
 import { logs } from "./commands/logs.js";
 import { monitoring } from "./commands/monitoring.js";
 import { org } from "./commands/org.js";
 import { plan } from "./commands/plan.js";
 import { purge } from "./commands/purge.js";
-import { replace } from "./commands/recover-node.js";
-import { forget } from "./commands/recover-server.js";
-import { repair } from "./commands/recover-update.js";
+import { recoverNode } from "./commands/recover-node.js";
+import { recoverServer } from "./commands/recover-server.js";
+import { recoverUpdate } from "./commands/recover-update.js";
 import { render } from "./commands/render.js";
 import { restart } from "./commands/restart.js";
 import { sdk } from "./commands/sdk.js";
@@ -43,7 +43,7 @@ const ledger: ParentCommand = {
 const service: ParentCommand = {
   name: "service",
   summary: "List, restart, stop and start services, or exec into one",
-  subcommands: [ps, stats, restart, stop, start, exec],
+  subcommands: [list, stats, restart, stop, start, exec],
 };
 
 const network: ParentCommand = {
@@ -56,7 +56,7 @@ const recover: ParentCommand = {
   name: "recover",
   summary: "Recover from a killed update or a lost node, quorum or server",
   details: "\nTo find the command that applies, run npx consortium status.",
-  subcommands: [repair, replace, ...recoveryCommands, forget],
+  subcommands: [recoverUpdate, recoverNode, ...recoveryCommands, recoverServer],
 };
 
 /** All commands by their heading, in the order of `--help`. */

@@ -40,7 +40,7 @@ export interface ServiceRow {
   readonly image?: string;
 }
 
-export const ps: CliCommand = {
+export const list: CliCommand = {
   name: "list",
   summary: "List containers",
   description: "List the stack's containers on all servers.",

@@ -46,7 +46,7 @@ Exit status:
   1  a precondition or a phase failed
   2  a query failed`;
 
-export const replace: CliCommand<Omit<RecoverNodeArgs, "patterns"> & { readonly abandon?: true }> = {
+export const recoverNode: CliCommand<Omit<RecoverNodeArgs, "patterns"> & { readonly abandon?: true }> = {
   name: "node",
   summary: "Rebuild a node after data loss",
   description: "Rebuild a quorum member after data loss. Its data is replicated from the other members.",

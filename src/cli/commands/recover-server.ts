@@ -33,7 +33,7 @@ Exit status:
   1  a precondition failed
   2  the state could not be read or written`;
 
-export const forget: CliCommand = {
+export const recoverServer: CliCommand = {
   name: "server",
   summary: "Remove a lost server from the state",
   description: "Remove a permanently lost server from the Pulumi state. SSH access is not required.",

@@ -32,7 +32,7 @@ Exit status:
   1  a precondition failed
   2  a server or the Pulumi state could not be queried`;
 
-export const repair: CliCommand = {
+export const recoverUpdate: CliCommand = {
   name: "update",
   summary: "Repair a stack after an interrupted update",
   description: "Repair a stack after an interrupted update, so that pulumi up can continue.",
