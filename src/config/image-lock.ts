@@ -52,7 +52,7 @@ export function readImageLock(
     images: new Map(Object.entries(parsed.data?.images ?? {})),
   };
   const [problem] = content.ok ? [] : content.findings;
-  if (parsed.success || problem?.message === "file not found") return { lock, findings: [] };
+  if (parsed.success || (!content.ok && content.isMissing)) return { lock, findings: [] };
   const invalid: Finding = {
     path: file,
     rule: "image-lock",

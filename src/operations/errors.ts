@@ -9,6 +9,16 @@ export class UsageError extends Error {
   }
 }
 
+/** A failure whose cause can be shown without its remedy. */
+export class RemediableError extends UsageError {
+  readonly problem: string;
+
+  constructor(problem: string, remedy: string) {
+    super(`${problem}\nNext: ${remedy}`);
+    this.problem = problem;
+  }
+}
+
 /** The state cannot be written, because an update is running or was killed. */
 export class StateLockedError extends UsageError {
   constructor() {

@@ -1,3 +1,4 @@
+import { conditionOf, type Reason, textOf } from "./condition.js";
 import { shortReason } from "./exchange.js";
 import { scaled } from "./limits.js";
 import { Progress } from "./progress.js";
@@ -62,7 +63,7 @@ export async function poll<T>(
 }
 
 /** The result of one attempt: the value, or the state observed instead. */
-export type Attempt<T> = { readonly done: T } | { readonly observed: string };
+export type Attempt<T> = { readonly done: T } | { readonly observed: Reason };
 
 /** Converts the error of a request to a failed attempt. */
 export function failedAttempt(error: unknown): { readonly observed: string } {
@@ -83,7 +84,7 @@ export async function pollUntil<T>(
   const progress = new Progress();
   const last = await poll(backoff, probe, (one, elapsedMs, pauseMs) => {
     if ("done" in one) return true;
-    const { hasAdvanced, text } = progress.observe(one.observed.split("; "));
+    const { hasAdvanced, text } = progress.observe([conditionOf(one.observed)]);
     if (hasAdvanced) deadline.renew();
     if (deadline.left < pauseMs) return true;
     if (elapsedMs - reported >= reportIntervalMs) {
@@ -94,6 +95,6 @@ export async function pollUntil<T>(
   });
   if ("done" in last) return last.done;
   throw new TimeoutError(
-    `timed out after ${deadline.seconds} s waiting for ${what}; last observed: ${last.observed}`,
+    `timed out after ${deadline.seconds} s waiting for ${what}; last observed: ${textOf(last.observed)}`,
   );
 }

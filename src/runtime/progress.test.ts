@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { conditionOf, joinConditions } from "./condition.js";
 import { Deadline, pollUntil } from "./poll.js";
 import { formatDuration, Progress } from "./progress.js";
 
@@ -19,30 +20,35 @@ describe("a wait for a height", () => {
   afterEach(() => void vi.useRealTimers());
 
   test.each([
-    { later: "height 310 of 5000", hasAdvanced: true, estimate: " (21 blocks/s, 3m 44s left)" },
-    { later: "height 300 of 5100", hasAdvanced: true, estimate: " (20 blocks/s, 8m left)" },
-    {
-      later: "height 200 of 5100",
-      hasAdvanced: true,
-      estimate: " (10 blocks/s, not faster than the ledger grows)",
-    },
-    { later: "height 100 of 5100", hasAdvanced: false, estimate: "" },
-    { later: "height 50 of 5000", hasAdvanced: false, estimate: "" },
-  ])("10 s after height 100 of 5000: $later$estimate", ({ later, hasAdvanced, estimate }) => {
+    { at: 310, of: 5000, hasAdvanced: true, estimate: " (21 blocks/s, 3m 44s left)" },
+    { at: 300, of: 5100, hasAdvanced: true, estimate: " (20 blocks/s, 8m left)" },
+    { at: 200, of: 5100, hasAdvanced: true, estimate: " (10 blocks/s, not faster than the ledger grows)" },
+    { at: 100, of: 5100, hasAdvanced: false, estimate: "" },
+    { at: 50, of: 5000, hasAdvanced: false, estimate: "" },
+  ])("10 s after height 100 of 5000: $at of $of$estimate", ({ at, of, hasAdvanced, estimate }) => {
     const progress = new Progress();
-    progress.observe(["a: height 100 of 5000"]);
+    progress.observe([conditionOf("a: ", { at: 100, of: 5000 })]);
     vi.advanceTimersByTime(10_000);
-    expect(progress.observe([`a: ${later}`])).toEqual({
+    expect(progress.observe([conditionOf("a: ", { at, of })])).toEqual({
       hasAdvanced,
-      text: `a: ${later}${estimate}`,
+      text: `a: height ${at} of ${of}${estimate}`,
       key: "a: ",
     });
+  });
+
+  test("follows each of several heights in one condition", () => {
+    const heights = (b: number, of: number) =>
+      joinConditions([conditionOf("a: ", { at: 1, of }), conditionOf("b: ", { at: b, of })], "; ");
+    const progress = new Progress();
+    progress.observe([heights(1, 8)]);
+    expect(progress.observe([heights(1, 9)])).toMatchObject({ hasAdvanced: false, key: "a: ; b: " });
+    expect(progress.observe([heights(2, 9)]).hasAdvanced).toBe(true);
   });
 
   test("ends only when the height stops rising", async () => {
     let probes = 0;
     const ended = pollUntil(new Deadline(10), "a", async () => ({
-      observed: `height ${Math.min(++probes, 500)} of 900`,
+      observed: conditionOf({ at: Math.min(++probes, 500), of: 900 }),
     })).catch(String);
     await vi.runAllTimersAsync();
     expect(await ended).toContain("last observed: height 500 of 900");

@@ -1,5 +1,7 @@
 /** The progress of work that grows with a ledger. */
 
+import { type Condition, textOf } from "./condition.js";
+
 /** The rate is the average of one to two such periods. */
 const periodMs = 60_000;
 
@@ -45,26 +47,29 @@ export class Meter {
   }
 }
 
-/** The form in which every condition states a position. */
-const position = /height (\d+) of (\d+)/;
-
 /** Follows the conditions of one wait. */
 export class Progress {
   readonly #meters = new Map<string, Meter>();
 
   /** @returns whether a height has risen, the conditions with their estimates, and a key that omits the heights */
-  observe(conditions: readonly string[]) {
+  observe(conditions: readonly Condition[]) {
     let hasAdvanced = false;
-    const keys = conditions.map((one) => one.replace(position, ""));
-    const texts = conditions.map((one) =>
-      one.replace(position, (found, at: string, of: string, offset: number) => {
-        const subject = one.slice(0, offset);
-        const meter = this.#meters.get(subject) ?? new Meter(Number(at), Number(of));
+    const keys: string[] = [];
+    const texts = conditions.map(({ condition, parts = [condition] }) => {
+      let subject = "";
+      const shown = parts.map((part) => {
+        if (typeof part === "string") {
+          subject += part;
+          return part;
+        }
+        const meter = this.#meters.get(subject) ?? new Meter(part.at, part.of);
         this.#meters.set(subject, meter);
-        if (meter.update(Number(at), Number(of))) hasAdvanced = true;
-        return found + meter.estimate("blocks");
-      }),
-    );
+        if (meter.update(part.at, part.of)) hasAdvanced = true;
+        return textOf(part) + meter.estimate("blocks");
+      });
+      keys.push(subject);
+      return shown.join("");
+    });
     return { hasAdvanced, text: texts.join("; "), key: keys.join("\n") };
   }
 }

@@ -131,7 +131,7 @@ export class OrdererClient {
     } catch (error) {
       if (!(error instanceof GrpcError)) throw error;
       // A gateway reports an orderer's rejection as text (internal/pkg/gateway/submit.go).
-      const text = [error.message, ...gatewayCauses(error)].join("; ");
+      const text = [error.message, ...gatewayCauses(error).map(({ text }) => text)].join("; ");
       const [, status = "SERVICE_UNAVAILABLE", info = text] =
         /from orderer: (?:status=)?([A-Z_]+)(?:, info=(.*))?/s.exec(text) ?? [];
       // A follower knows no such channel. The gateway chooses an orderer at random, so another attempt can succeed.
@@ -167,11 +167,11 @@ export function channelClients(
 }
 
 /** Returns the errors of the endorsers or orderers that a gateway reports in the details of its own. */
-export function gatewayCauses({ details }: GrpcError): string[] {
+export function gatewayCauses({ details }: GrpcError): { readonly mspId: string; readonly text: string }[] {
   return google.rpc.Status.deserializeBinary(details)
     .getDetailsList()
     .map((one) => gateway.ErrorDetail.deserializeBinary(one.getValue_asU8()))
-    .map((one) => `${one.getMspId()}: ${one.getMessage()}`);
+    .map((one) => ({ mspId: one.getMspId(), text: `${one.getMspId()}: ${one.getMessage()}` }));
 }
 
 const origin = () => ({ timestamp: new Date(), nonce: randomBytes(24) });

@@ -42,6 +42,8 @@ export interface RequestFailure {
   readonly failure: Failure;
   /** The message from the peer or the orderer. */
   readonly reason: string;
+  /** The organisation of the first node whose error a gateway has passed on. */
+  readonly mspId?: string | undefined;
 }
 
 /** A chaincode response. */
@@ -419,9 +421,10 @@ const unavailable = 14;
 
 /** Classifies a failed call. A gateway reports the errors of the endorsers in the details. */
 function failureOf(error: unknown): RequestFailure {
-  const reason = (error instanceof GrpcError && gatewayCauses(error).join("\n")) || shortReason(error);
+  const causes = error instanceof GrpcError ? gatewayCauses(error) : [];
+  const reason = causes.map(({ text }) => text).join("\n") || shortReason(error);
   const answered = error instanceof GrpcError && error.status !== unavailable;
-  return { failure: answered ? classify(reason) : "unreachable", reason };
+  return { failure: answered ? classify(reason) : "unreachable", reason, mspId: causes[0]?.mspId };
 }
 
 /** Matches a rejected identity and a failed ACL (core/endorser/msgvalidation.go, core/aclmgmt). */

@@ -2,6 +2,7 @@ import { chainKey, curveOf } from "../../protocols/fisco/keys.js";
 import { isAir } from "../../protocols/fisco/release.js";
 import type { Receipt } from "../../protocols/fisco/rpc.js";
 import { type Call, type ChainIdentity, membershipCall } from "../../protocols/fisco/transactions.js";
+import { conditionOf, textOf } from "../../runtime/condition.js";
 import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
 import { createRuntime } from "../../runtime/create-runtime.js";
 import { poll } from "../../runtime/poll.js";
@@ -81,7 +82,7 @@ export const fiscoMembership: Action<
           : found;
       if (waiting.length === 0 || before !== undefined) return { revision };
       for (const { name, reason } of waiting)
-        logWarning(`waiting for ${name}, which ${reason}. A later pulumi up continues`);
+        logWarning(`waiting for ${name}, which ${textOf(reason)}. A later pulumi up continues`);
       return { revision, waiting: waiting.map(({ name }) => name) };
     }),
 };
@@ -166,7 +167,10 @@ export async function applyMembership(
           const syncing = (next.waiting ?? []).filter(
             (one) => one.synchronising && Date.now() - since < partnerSyncMs,
           );
-          return [...next.unmet, ...syncing.map(({ name, reason }) => ({ member: name, condition: reason }))];
+          return [
+            ...next.unmet,
+            ...syncing.map(({ name, reason }) => ({ member: name, ...conditionOf(reason) })),
+          ];
         },
       },
       () => observeChain(spec, runtime),

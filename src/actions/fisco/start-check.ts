@@ -1,6 +1,7 @@
 import { dirname } from "node:path/posix";
 import type { FiscoNodeState } from "../../protocols/fisco/readings.js";
 import { nodeDirectory } from "../../protocols/fisco/release.js";
+import { conditionOf } from "../../runtime/condition.js";
 import { ConnectionPool, interactiveDialPolicy } from "../../runtime/connection-pool.js";
 import { createRuntime } from "../../runtime/create-runtime.js";
 import type { Host } from "../../runtime/host.js";
@@ -132,9 +133,11 @@ async function fetchBlocks(node: ProbedNode, others: readonly ForeignNode[]): Pr
       compared = compareLedgers(state, others);
       const conditions = [
         ...compared.unreachable.map(({ name }) => `is not connected to ${name}`),
-        ...compared.ahead.map(({ name, height }) => `height ${state.height} of ${height} at ${name}`),
+        ...compared.ahead.map(({ name, height }) =>
+          conditionOf({ at: state.height, of: height }, ` at ${name}`),
+        ),
       ];
-      const unmet = conditions.map((condition) => ({ member: node.name, condition }));
+      const unmet = conditions.map((one) => ({ member: node.name, ...conditionOf(one) }));
       return { unmet, restarts: {}, ...(compared.ahead.length === 0 && { deadlineSeconds: dialSeconds }) };
     },
   }).then(
@@ -173,7 +176,7 @@ async function synchronize(
         nodes.map(async (node) => {
           const now = await node.query().catch(() => undefined);
           if (now && now.height >= height) return [];
-          return { member: node.name, condition: now ? `height ${now.height} of ${height}` : "no response" };
+          return { member: node.name, ...conditionOf(now ? { at: now.height, of: height } : "no response") };
         }),
       );
       return { unmet: unmet.flat(), restarts: {} };

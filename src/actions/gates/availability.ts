@@ -1,3 +1,4 @@
+import { conditionOf } from "../../runtime/condition.js";
 import { withRuntime } from "../../runtime/create-runtime.js";
 import { poll } from "../../runtime/poll.js";
 import type { Runtime } from "../../runtime/runtime.js";
@@ -110,7 +111,7 @@ export async function waitUntilDispensable(
             condition: outageText(one, service),
             isAdvice: true,
           })),
-          ...[...faults].map(([member, condition]) => ({ member, condition })),
+          ...[...faults].map(([member, reason]) => ({ member, ...conditionOf(reason) })),
         ];
         return { unmet, restarts: {} };
       },

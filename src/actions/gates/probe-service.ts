@@ -1,3 +1,4 @@
+import { conditionOf, type Reason } from "../../runtime/condition.js";
 import { isUnreachable } from "../../runtime/connection-pool.js";
 import { shortReason } from "../../runtime/exchange.js";
 import { isPod } from "../../runtime/pod.js";
@@ -15,7 +16,7 @@ export async function probeService(
   { name, container, server, checks }: Pick<ServiceReadySpec, "name" | "container" | "server" | "checks">,
   runtime: Runtime,
 ): Promise<ProbeResult & { readonly waiting?: string }> {
-  const missing = (condition: string) => ({ member: name, condition });
+  const missing = (...reasons: Reason[]) => ({ member: name, ...conditionOf(...reasons) });
   const notReady = (condition: string, restarts = {}) => ({ unmet: [missing(condition)], restarts });
   let service: ServiceHandle;
   try {
@@ -48,7 +49,7 @@ export async function probeService(
     if (!checked) return notReady(`its health status is ${health}`, observed);
     const failed = await Promise.all(checks.map((check) => runReadyCheck(service, check)));
     return {
-      unmet: failed.flatMap((why) => (why === undefined ? [] : [missing(`${why}${memory}`)])),
+      unmet: failed.flatMap((why) => (why === undefined ? [] : [missing(why, memory)])),
       restarts: observed,
     };
   } catch (error) {

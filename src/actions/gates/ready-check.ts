@@ -1,10 +1,11 @@
+import { conditionOf, type Reason } from "../../runtime/condition.js";
 import { httpGet, shortReason } from "../../runtime/exchange.js";
 import type { ServiceHandle } from "../../runtime/runtime.js";
 import { SshError } from "../../runtime/ssh/errors.js";
 import type { CaughtUpCheck, ManualStepCheck, ReadyCheck } from "../../topology/plan/model/service.js";
 
 /** Runs a check. Returns the reason for its failure, or undefined when it passes. */
-export async function runReadyCheck(service: ServiceHandle, check: ReadyCheck): Promise<string | undefined> {
+export async function runReadyCheck(service: ServiceHandle, check: ReadyCheck): Promise<Reason | undefined> {
   try {
     switch (check.kind) {
       case "inside": {
@@ -52,12 +53,13 @@ const progressLines = 1000;
 async function findLag(
   service: ServiceHandle,
   { words, idle, syncing, silentSeconds }: CaughtUpCheck,
-): Promise<string | undefined> {
+): Promise<Reason | undefined> {
   const log = await service.searchLog(words, { tail: progressLines });
   // Any idle line counts. Otherwise `status` would fail whenever a new block is being processed.
   if (new RegExp(idle).test(log)) return undefined;
   const [, height, newest] = [...log.matchAll(new RegExp(syncing, "g"))].at(-1) ?? [];
-  if (height !== undefined) return `it is catching up with the ledger, at height ${height} of ${newest}`;
+  if (height !== undefined)
+    return conditionOf("it is catching up with the ledger, at ", { at: Number(height), of: Number(newest) });
   if (await hasRunFor(service, silentSeconds)) return undefined;
   return `its log shows no progress yet; this check is skipped if there is none ${silentSeconds} s after its start`;
 }

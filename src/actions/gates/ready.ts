@@ -1,3 +1,4 @@
+import { conditionOf } from "../../runtime/condition.js";
 import { withRuntime } from "../../runtime/create-runtime.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { logProgress, logWarning } from "../../runtime/scope.js";
@@ -123,7 +124,7 @@ async function waitUntilReplaceable(
       // Check now, because a removed member's services, such as chaincodes, are deleted before its quorum check.
       const removal = leaving
         .flatMap((name) => observed.rules.obstaclesToRemoval?.(quorum, name, observed) ?? [])
-        .map(({ member, condition }) => ({ member: quorum.name, condition: `${member} ${condition}` }));
+        .map((one) => ({ member: quorum.name, ...conditionOf(`${one.member} `, one) }));
       if (permission.ok)
         return { unmet: [...starting, ...removal], restarts: {}, deadlineSeconds: settleSeconds };
       return {
@@ -171,7 +172,7 @@ function startingMembers(quorum: GateQuorum, health: Health) {
   };
   return quorum.members
     .filter((member) => isStarting(member.name) && !isUp(member, health))
-    .map(({ name }) => ({ member: name, condition: whyDown({ name }, health) }));
+    .map(({ name }) => ({ member: name, ...conditionOf(whyDown({ name }, health)) }));
 }
 
 /**

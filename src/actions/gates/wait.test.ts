@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { conditionOf, type Reason } from "../../runtime/condition.js";
 import { type ProbeResult, WaitError, waitUntil } from "./wait.js";
 
 beforeEach(() => {
@@ -8,7 +9,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-const unmet = (condition: string) => [{ member: "k1", condition }];
+const unmet = (reason: Reason) => [{ member: "k1", ...conditionOf(reason) }];
 const healthyResult: ProbeResult = { unmet: [], restarts: { k1: 0 } };
 
 /** Runs a wait whose probe depends on the elapsed seconds. Returns its outcome, duration and probe count. */
@@ -69,7 +70,7 @@ describe("waiting", () => {
     async ({ height, end }) => {
       const waited = await wait((s) => ({
         ...healthyResult,
-        unmet: s < 60 ? unmet(`has height ${height(s)} of ${100 + Math.floor(s)}`) : [],
+        unmet: s < 60 ? unmet(conditionOf("has ", { at: height(s), of: 100 + Math.floor(s) })) : [],
       }));
       expect(waited.end).toBe(end);
     },

@@ -1,3 +1,4 @@
+import { conditionOf, textOf } from "../../runtime/condition.js";
 import type { WaitingReason } from "../../runtime/docker/container-state.js";
 import { scaled } from "../../runtime/limits.js";
 import { reportIntervalMs, sleep, TimeoutError } from "../../runtime/poll.js";
@@ -92,9 +93,7 @@ export async function waitUntil({
     const open = [...unmet, ...unsteady];
     if (open.length === 0) return;
 
-    const { hasAdvanced, text, key } = progress.observe(
-      unmet.filter((one) => !one.isAdvice).map(conditionText),
-    );
+    const { hasAdvanced, text, key } = progress.observe(unmet.filter((one) => !one.isAdvice).map(withMember));
     if (hasAdvanced) progressAt = now;
     if (!observed.has(key)) {
       observed.add(key);
@@ -109,13 +108,15 @@ export async function waitUntil({
     if (now - loggedAt >= reportIntervalMs) {
       loggedAt = now;
       const seconds = Math.round((now - startedAt) / 1000);
-      logProgress(`after ${seconds} s: ${[text, ...unsteady.map(conditionText)].filter(Boolean).join("; ")}`);
+      logProgress(
+        `after ${seconds} s: ${[text, ...unsteady.map(withMember).map(textOf)].filter(Boolean).join("; ")}`,
+      );
     }
     await sleep(Math.min(pause, Math.max(firstPauseMs, (now - startedAt) * pauseShare)));
   }
 }
 
-const conditionText = ({ member, condition }: UnmetCondition) => `${member}: ${condition}`;
+const withMember = (unmet: UnmetCondition) => conditionOf(`${unmet.member}: `, unmet);
 
 function restarted(times: number): string {
   return `was restarted ${times} time${times === 1 ? "" : "s"} while waiting for it to become ready`;

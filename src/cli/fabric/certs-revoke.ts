@@ -26,6 +26,8 @@ export interface RevocationPlan {
   /** The identity's entries for `fabric.revoked`. */
   readonly revoked: readonly Revocation[];
   readonly warnings: readonly string[];
+  /** The one of them that announces the identity's next key. */
+  readonly nextKeyWarning?: string | undefined;
 }
 
 /** Returns the change that records a revocation in the stack file. It contacts no server, so no lease is needed. */
@@ -33,7 +35,7 @@ export function revokeIdentity(
   stackRef: StackRef,
   inventory: CertificateInventory,
   identity: string,
-  planned: RevocationPlan,
+  { nextKeyWarning: _, ...planned }: RevocationPlan,
 ): Outcome {
   const report = { identity, ...planned, written: false };
   if (planned.refused !== undefined)
@@ -119,6 +121,7 @@ export function planRevocation(
         : [];
     });
   const inUse = latestKey(issued, identity)?.fingerprint ?? "";
+  let nextKeyWarning: string | undefined;
   if (identitiesOf(organization).includes(identity) && chosen.includes(inUse)) {
     const isUser = organization.users.some(
       (user) => identity.startsWith(`${user}@`) && !(organization.signer && user === monitorUser),
@@ -126,7 +129,8 @@ export function planRevocation(
     const removal = `. To remove the user instead, delete the user from fabric.organizations.${organization.name}.users before you run pulumi up`;
     const hasOwnKey = organization.enrollments?.[identity.split("@")[0] ?? ""]?.publicKey !== undefined;
     const next = hasOwnKey ? "it needs a CSR for a new key" : "it gets a new key";
-    warnings.push(`${identity} is still in the stack file, so ${next}${isUser ? removal : ""}`);
+    nextKeyWarning = `${identity} is still in the stack file, so ${next}${isUser ? removal : ""}`;
+    warnings.push(nextKeyWarning);
   }
   if (!identity.includes("@") && !identitiesOf(organization).includes(identity) && chosen.includes(inUse))
     warnings.push(
@@ -136,5 +140,5 @@ export function planRevocation(
     warnings.push(
       `the TLS certificate of ${identity} stays valid until it expires, because Fabric does not check CRLs for TLS. To end it earlier, run npx consortium certs rotate-ca ${organization.name}`,
     );
-  return { organization: organization.name, revoked, warnings };
+  return { organization: organization.name, revoked, warnings, nextKeyWarning };
 }

@@ -43,7 +43,7 @@ export function planRotation(inventory: CertificateInventory, identity: string, 
     ...planned,
     revoked: planned.revoked.map((entry) => (tlsKey && entry.key === inUse ? { ...entry, tlsKey } : entry)),
     warnings: [
-      ...planned.warnings.filter((warning) => !warning.includes("is still in the stack file")),
+      ...planned.warnings.filter((warning) => warning !== planned.nextKeyWarning),
       ...(tlsKey ? [] : ["applications are refused until they use the new key from npx consortium sdk"]),
     ],
   };

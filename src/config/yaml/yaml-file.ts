@@ -9,7 +9,7 @@ import { yamlProblems } from "./yaml-problems.js";
 /** The content of a YAML file, or the findings that prevented reading it. */
 export type YamlContent =
   | { readonly ok: true; readonly value: unknown }
-  | { readonly ok: false; readonly findings: readonly Finding[] };
+  | { readonly ok: false; readonly findings: readonly Finding[]; readonly isMissing?: boolean };
 
 /** Maximum file size in bytes, enough for 3,000 servers. Worst-case parsing at this size takes seconds. */
 export const maxFileBytes = 1024 ** 2;
@@ -26,7 +26,7 @@ export function readText(
   try {
     bytes = readUpToLimit(path);
   } catch (error) {
-    return { ok: false, findings: [unreadable(shown, error)] };
+    return { ok: false, findings: [unreadable(shown, error)], isMissing: isMissing(error) };
   }
   if (bytes.length > maxFileBytes) return { ok: false, findings: [tooLarge(shown)] };
   if (!isUtf8(bytes)) return { ok: false, findings: [notText(shown)] };
@@ -124,9 +124,11 @@ const reasons: Readonly<Record<string, string>> = {
   ELOOP: "too many levels of symbolic links",
 };
 
+const isMissing = (error: unknown): boolean => ["ENOENT", "ENOTDIR"].includes(Object(error).code);
+
 function unreadable(path: string, error: unknown): Finding {
   const code = error instanceof Error && "code" in error ? String(error.code) : "unknown";
-  const missing = code === "ENOENT" || code === "ENOTDIR";
+  const missing = isMissing(error);
   return {
     path,
     rule: "file",

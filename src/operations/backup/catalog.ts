@@ -5,7 +5,7 @@ import { z } from "zod";
 import { inParallel } from "../../runtime/in-parallel.js";
 import { logProgress, logWarning } from "../../runtime/scope.js";
 import { stackRepository } from "../../topology/plan/backup.js";
-import { UsageError } from "../errors.js";
+import { RemediableError, UsageError } from "../errors.js";
 import { commandHooks } from "../networks.js";
 import { firstLine } from "../text/lines.js";
 import { type BackupStore, type Repository, snapshotId } from "./restic.js";
@@ -217,7 +217,7 @@ export async function checkRepositories(store: BackupStore, names: readonly stri
       .run(args)
       .catch((error: unknown) => {
         if (!(error instanceof UsageError)) throw error;
-        problems.push(error.message.replace(/\nNext: .*/, ""));
+        problems.push(error instanceof RemediableError ? error.problem : error.message);
       });
   }
   return problems;

@@ -3,6 +3,7 @@
 import { deadlineSeconds } from "../../actions/gates/member.js";
 import { observe } from "../../actions/gates/observe.js";
 import { WaitError, waitUntil } from "../../actions/gates/wait.js";
+import { conditionOf } from "../../runtime/condition.js";
 import { scaled } from "../../runtime/limits.js";
 import { poll } from "../../runtime/poll.js";
 import { logProgress } from "../../runtime/scope.js";
@@ -43,7 +44,7 @@ export async function waitForHeights(
               .flatMap(({ name }) => {
                 const { container, problem, replay } = health.members[name] ?? {};
                 if (problem !== undefined || container?.status !== "running")
-                  return { member: name, condition: replay ?? problem ?? "is not running" };
+                  return { member: name, ...conditionOf(replay ?? problem ?? "is not running") };
                 observed[name] = heightsOf(health, name);
                 return laggingLedgers(health, name, observed[name], required[name] ?? {});
               });

@@ -20,7 +20,7 @@ import type { PlannedService, PlannedVolume } from "../../topology/plan/model/se
 import { sidecarsOf } from "../../topology/plan/sidecars.js";
 import { persistentVolumes } from "../../topology/rules/data-volume.js";
 import type { CommandContext } from "../command-context.js";
-import { UsageError } from "../errors.js";
+import { RemediableError, UsageError } from "../errors.js";
 import { programFolderOf, readSettings } from "../stack/project.js";
 import { callBackend } from "../stack/pulumi.js";
 import type { StackRef } from "../stack/stack-ref.js";
@@ -160,8 +160,9 @@ export class Repository {
         const { message, error } = parseJsonFields(line);
         return String(message ?? Object(error).message ?? line);
       });
-    return new UsageError(
-      `${this.location}: ${what} failed with exit status ${code}\n${lastLines(reported.join("\n"), 5)}\nNext: ${remedy}`,
+    return new RemediableError(
+      `${this.location}: ${what} failed with exit status ${code}\n${lastLines(reported.join("\n"), 5)}`,
+      remedy,
     );
   }
 }

@@ -1,5 +1,6 @@
 import { deadlineSeconds } from "../../actions/gates/member.js";
 import { WaitError, waitUntil } from "../../actions/gates/wait.js";
+import { conditionOf, type Reason } from "../../runtime/condition.js";
 import type { ContainerState } from "../../runtime/docker/container-state.js";
 import { logProgress } from "../../runtime/scope.js";
 import type { RehearsedNode } from "../command-hooks.js";
@@ -24,7 +25,7 @@ export async function stateUnlessKilled({ copy, service }: RehearsedNode): Promi
  */
 export async function startCopy(
   node: RehearsedNode,
-  query: () => Promise<string | undefined>,
+  query: () => Promise<Reason | undefined>,
 ): Promise<string | undefined> {
   const { copy, service, start } = node;
   await start();
@@ -35,8 +36,8 @@ export async function startCopy(
       async probe() {
         const { status, exitCode } = await stateUnlessKilled(node);
         if (status !== "running") throw new WaitError(`its copy has exited with status ${exitCode}`, []);
-        const condition = await query();
-        return { unmet: condition === undefined ? [] : [{ member: copy.name, condition }], restarts: {} };
+        const why = await query();
+        return { unmet: why === undefined ? [] : [{ member: copy.name, ...conditionOf(why) }], restarts: {} };
       },
     });
     return undefined;

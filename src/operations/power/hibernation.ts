@@ -1,5 +1,6 @@
 import { observe } from "../../actions/gates/observe.js";
 import { WaitError, waitUntil } from "../../actions/gates/wait.js";
+import { conditionOf } from "../../runtime/condition.js";
 import { logProgress } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { entryOf } from "../../state/journal.js";
@@ -250,7 +251,7 @@ async function waitForRecorded(
         .filter(({ kept }) => !kept)
         .map(({ service, channel, now = 0, before }) => ({
           member: service,
-          condition: `${channel}: height ${now} of ${before}`,
+          ...conditionOf(`${channel}: `, { at: now, of: before }),
         }));
       return { unmet, restarts: {} };
     },

@@ -37,6 +37,7 @@ test.each(rejected)(
       key: JSON.stringify(write.key),
       block: 2,
       reason: expect.stringContaining(reason),
+      isRejected: true,
     };
     expect(conflictIn([{ key: "ok", value: "1" }, write, later])).toEqual(found);
     expect(conflictIn([{ ...write, collection: "secrets" }])).toEqual({

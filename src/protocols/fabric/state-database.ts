@@ -17,6 +17,8 @@ export interface Conflict {
   readonly block: number;
   /** It never contains the value, which may be private. */
   readonly reason: string;
+  /** Set if CouchDB rejects the write. Otherwise it alters the value. */
+  readonly isRejected?: true;
 }
 
 /**
@@ -63,7 +65,7 @@ export class ConflictSearch {
       for (const write of writes) {
         const document = documentIn(write.value);
         const reason = rejection(write.key, document);
-        if (reason) return conflictOf(write, number, reason);
+        if (reason) return { ...conflictOf(write, number, reason), isRejected: true };
         if (rebuildsCouchdb) this.#track(write, number, document && alteration(write.value));
       }
     }

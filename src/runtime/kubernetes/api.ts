@@ -159,10 +159,11 @@ export class Api {
       });
       const { statusCode = 0, headers } = response;
       if (statusCode < 300) return response;
-      const message = `${this.config.currentContext}: ${errorMessageOf(await text(response)) || statusCode}`;
+      const reason = errorMessageOf(await text(response)) || String(statusCode);
+      const context = this.config.currentContext;
       const retrySeconds = Math.max(0, Number(headers["retry-after"]) || 0);
-      if (!isTransientStatus(statusCode)) throw new ClusterError(message, statusCode);
-      throw Object.assign(new TransientError(message, statusCode), { retrySeconds });
+      if (!isTransientStatus(statusCode)) throw new ClusterError(reason, statusCode, context);
+      throw Object.assign(new TransientError(reason, statusCode, context), { retrySeconds });
     } catch (error) {
       throw error instanceof ClusterError ? error : this.#unreachable(error, given.signal);
     }

@@ -2,9 +2,12 @@
 export class ClusterError extends Error {
   /** HTTP status from the API server. Undefined if the server was unreachable. */
   readonly status: number | undefined;
+  /** The message without the context's name. */
+  readonly reason: string;
 
-  constructor(message: string, status?: number) {
-    super(message);
+  constructor(reason: string, status?: number, context?: string) {
+    super(context === undefined ? reason : `${context}: ${reason}`);
+    this.reason = reason;
     this.name = "ClusterError";
     this.status = status;
   }

@@ -6,7 +6,7 @@
 import type { Finding } from "../../config/findings.js";
 import { withoutSecrets } from "../../config/secrets.js";
 import { locate } from "../../config/servers.js";
-import { changedSettingLines, comparableSettings } from "../changes/summary/settings.js";
+import { changedSettings, comparableSettings } from "../changes/summary/settings.js";
 import { networkTypes } from "../networks.js";
 import { backupMissing } from "./backup.js";
 import { balancerRanges } from "./cluster.js";
@@ -41,10 +41,10 @@ export function updateRefusals(update: ProposedUpdate): Finding[] {
     path: locate(finding.path, settings.inventory),
   }));
   if (status.forgottenServers.length === 0) return [...(origin?.refusals ?? []), ...findings];
-  const changed = changedSettingLines(
+  const changed = changedSettings(
     status.settings?.settings,
     withoutSecrets(comparableSettings(settings, written)),
-  ).map((line) => line.slice(0, line.indexOf(": ")));
+  ).map(({ name }) => name);
   return findings.filter(({ path }) =>
     changed.some(
       (setting) => path === setting || path.startsWith(`${setting}.`) || path.startsWith(`${setting}[`),

@@ -112,7 +112,7 @@ async function commitShared(
     if ("status" in sent)
       return sent.status === "VALID" ? undefined : { failure: "conflict", reason: sent.status };
     // The stack's own peer endorses first, so any other failure is that of another owner.
-    if (sent.reason.startsWith(`${own.mspId}: `)) return sent;
+    if (sent.mspId === own.mspId) return sent;
     if (partnerTimeout.left > 0) return { ...sent, failure: "unreachable" };
     absent = sent.reason;
     return undefined;

@@ -1,3 +1,4 @@
+import { conditionOf, joinConditions } from "../../../runtime/condition.js";
 import { pollUntil } from "../../../runtime/poll.js";
 import type { SmokeSpec } from "../../../topology/fabric/state/specs.js";
 import { adminAction, type OrganizationClient } from "../organization-client.js";
@@ -43,9 +44,8 @@ async function waitForSameHeight(
     goal ||= Math.max(...Object.values(heights));
     const behind = Object.entries(heights).filter(([, height]) => height < goal);
     if (behind.length === 0 && goal > 0) return { done: goal };
-    return {
-      observed: behind.map(([name, height]) => `${name} is at height ${height} of ${goal}`).join("; "),
-    };
+    const conditions = behind.map(([name, at]) => conditionOf(`${name} is at `, { at, of: goal }));
+    return { observed: joinConditions(conditions, "; ") };
   });
 }
 

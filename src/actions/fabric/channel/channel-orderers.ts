@@ -24,6 +24,7 @@ import {
 import { admissible, decidesConsentersOf } from "../../../protocols/fabric/blocks/partners.js";
 import { commonName } from "../../../protocols/fabric/blocks/policy/identity.js";
 import { isByzantine } from "../../../protocols/fabric/consensus-traits.js";
+import { conditionOf, joinConditions } from "../../../runtime/condition.js";
 import { shortReason } from "../../../runtime/exchange.js";
 import { Deadline, pollUntil } from "../../../runtime/poll.js";
 import type { Runtime } from "../../../runtime/runtime.js";
@@ -136,13 +137,13 @@ export class ChannelOrderers {
         return { observed: "some orderers are still joining the channel" };
       }
       // Do not wait for a new orderer yet: it receives no blocks until its organisation is in the channel.
+      const highest = Math.max(0, ...heights);
       const behind = consenters
         .filter(({ state }) => state?.status !== "active")
-        .map(
-          ({ orderer, state }) =>
-            `${orderer.name} is ${state?.status}, at height ${state?.height} of ${Math.max(0, ...heights)}`,
+        .map(({ orderer, state }) =>
+          conditionOf(`${orderer.name} is ${state?.status}, at `, { at: state?.height ?? 0, of: highest }),
         );
-      return behind.length === 0 ? { done: true } : { observed: behind.join("; ") };
+      return behind.length === 0 ? { done: true } : { observed: joinConditions(behind, "; ") };
     });
   }
 
@@ -296,7 +297,7 @@ export class ChannelOrderers {
       const { unmet = [], missing = [] } = reviewProposal(proposal, present) ?? {};
       if (unmet.length > 0) {
         writeProposal(file, proposal);
-        throw new SignaturesMissingError(`${this.#channel}: ${what}`, file, missing);
+        throw new SignaturesMissingError(this.#channel, what, file, missing);
       }
     }
     return proposal;
@@ -365,7 +366,7 @@ export class ChannelOrderers {
       if (state && state.height >= goal && state.consensusRelation === "consenter") return { done: true };
       // The orderer can deadlock here: hyperledger/fabric#4201.
       const known = "if the height does not rise on Fabric 2.5.0 to 2.5.2, use 2.5.6 or later";
-      return { observed: problem ?? `height ${state?.height ?? 0} of ${goal}; ${known}` };
+      return { observed: problem ?? conditionOf({ at: state?.height ?? 0, of: goal }, `; ${known}`) };
     });
   }
 
@@ -407,7 +408,7 @@ export class ChannelOrderers {
         { type: consensusTypeIn(to).getType(), size: next.length, own, joining },
         goal,
       );
-      return obstacles.length === 0 ? { done: true } : { observed: obstacles.join("; ") };
+      return obstacles.length === 0 ? { done: true } : { observed: joinConditions(obstacles, "; ") };
     });
   }
 

@@ -150,7 +150,7 @@ export async function updateChannel(
         ([mspId, reason]) =>
           `${mspId} cannot be admitted: ${reason}. Import a new one with npx consortium org import`,
       ),
-      ...proposals.map(({ message }) => message.slice(channel.length + 2)),
+      ...proposals.map(({ waiting }) => waiting),
     ],
     files: proposals.map(({ file }) => file),
   };

@@ -1,4 +1,5 @@
 import { readBlock } from "../../../protocols/fabric/blocks/index.js";
+import { conditionOf } from "../../../runtime/condition.js";
 import { withRuntime } from "../../../runtime/create-runtime.js";
 import { Deadline, pollUntil } from "../../../runtime/poll.js";
 import type { JoinSpec } from "../../../topology/fabric/state/specs.js";
@@ -64,7 +65,7 @@ async function catchUp(
       : {
           observed:
             height > 0
-              ? `height ${height} of ${goal}`
+              ? conditionOf({ at: height, of: goal })
               : `it lacks the block that admitted its organisation; check that it reaches the orderers (${client.logsHint(target.node)}). If their CA or addresses have changed, accept a new invitation. FORBIDDEN in the log means that the admission was withdrawn`,
         };
   });

@@ -15,9 +15,13 @@ export const proposalsDirectory = "proposals";
 /** An update that was written as a proposal, because other owners must sign it. */
 export class SignaturesMissingError extends Error {
   readonly file: string;
+  /** The message without the channel. */
+  readonly waiting: string;
 
-  constructor(what: string, file: string, missing: readonly string[]) {
-    super(`${what}: waits for ${missing.join(", ") || "other owners"} to sign ${file}`);
+  constructor(channel: string, what: string, file: string, missing: readonly string[]) {
+    const waiting = `${what}: waits for ${missing.join(", ") || "other owners"} to sign ${file}`;
+    super(`${channel}: ${waiting}`);
+    this.waiting = waiting;
     this.file = file;
   }
 }

@@ -102,7 +102,7 @@ function conflictText(spec: StateDatabaseCheckSpec, channel: string, conflict: C
       : `${peer} has marked a transaction invalid that a new peer with goleveldb accepts`;
   const alternative = keepsState(spec)
     ? `To keep that transaction instead, run ${acceptance(adminContext.stack, "data-loss")} pulumi up, and then: ${rebuildCommand(spec)}`
-    : reason.includes("rejects")
+    : conflict.isRejected
       ? `A later write does not help, so ${database} needs a new channel`
       : "Or store that value in another form, such as a string, and run pulumi up again";
   return [

@@ -6,6 +6,7 @@ import { Fields } from "../../../../dev/providers/rpc/fields.js";
 import { createSelfSigned, distinguishedName } from "../../../../dev/providers/tls/certificate.js";
 import { keyTexts, newPrivateKey } from "../../../../dev/providers/tls/keys.js";
 import { quorum } from "../../../../test/support/actions/gate-quorum.js";
+import { textOf } from "../../../runtime/condition.js";
 import type { ServiceHandle } from "../../../runtime/runtime.js";
 import type { GateMember } from "../../specs.js";
 import { describeReplay, queryPeer, readValidations } from "./ledger.js";
@@ -95,7 +96,7 @@ test.each([
     text: "is replaying its blocks (pass 2): height 1000 of 5000, and has read 8 MiB",
   },
 ])("a starting peer $text", ({ log, readMiB, text }) =>
-  expect(describeReplay(log, readMiB * 1024 ** 2)).toBe(text),
+  expect(textOf(describeReplay(log, readMiB * 1024 ** 2) ?? "")).toBe(text ?? ""),
 );
 
 test("a peer's transactions are counted by channel and validation code, whatever the chaincode is called", () => {

@@ -1,3 +1,4 @@
+import { conditionOf, type Reason } from "../../../runtime/condition.js";
 import { httpGet, shortReason } from "../../../runtime/exchange.js";
 import type { ServiceHandle } from "../../../runtime/runtime.js";
 import {
@@ -83,13 +84,16 @@ export function readValidations(metrics: string): ValidationCounters {
 }
 
 /** Returns the progress of a peer that fetches blocks before it serves clients. Empty for any other peer. */
-async function queryAwaited(service: ServiceHandle): Promise<string> {
+async function queryAwaited(service: ServiceHandle): Promise<Reason> {
   const { stdout } = await service.run(["cat", `${peerDataPath}/${progressFile}`]);
-  return /^serves no client [\w .:-]{1,400}$/m.exec(stdout)?.[0] ?? "";
+  // The format of the peer's start script, whose change would replace every peer.
+  const [, text = "", at, of] =
+    /^(serves no client [\w .:-]{1,400}?)(?:height (\d+) of (\d+))?$/m.exec(stdout) ?? [];
+  return at === undefined ? text : conditionOf(text, { at: Number(at), of: Number(of) });
 }
 
 /** A peer has no metric for a replay. It logs every 1,000th block at the level info, so its reads are the finer measure. */
-async function queryReplay(service: ServiceHandle, member: GateMember): Promise<string | undefined> {
+async function queryReplay(service: ServiceHandle, member: GateMember): Promise<Reason | undefined> {
   const node = await queryFabricNode(service, member, (metrics) => ({
     isStarting: !/^grpc_comm_conn_opened/m.test(metrics),
   }));
@@ -105,7 +109,7 @@ async function queryReplay(service: ServiceHandle, member: GateMember): Promise<
 const readStepMiB = 8;
 
 /** Describes a starting peer's replay from its log (kvledger/kv_ledger.go) and the bytes that it has read. */
-export function describeReplay(log: string, readBytes: number): string | undefined {
+export function describeReplay(log: string, readBytes: number): Reason | undefined {
   const passes = log.split("Recommitting lost blocks");
   const pass = passes.at(-1) ?? "";
   const [, first, last] = /^ - firstBlockNum=(\d+), lastBlockNum=(\d+)/.exec(pass) ?? [];
@@ -113,7 +117,11 @@ export function describeReplay(log: string, readBytes: number): string | undefin
   if (last === undefined || pass.includes("Recommitted lost blocks"))
     return readMiB > 0 ? `is opening its ledgers, and has read ${readMiB} MiB` : undefined;
   const at = [...pass.matchAll(/Recommitting block \[(\d+)\]/g)].at(-1)?.[1] ?? first;
-  return `is replaying its blocks (pass ${passes.length - 1}): height ${at} of ${Number(last) + 1}, and has read ${readMiB} MiB`;
+  return conditionOf(
+    `is replaying its blocks (pass ${passes.length - 1}): `,
+    { at: Number(at), of: Number(last) + 1 },
+    `, and has read ${readMiB} MiB`,
+  );
 }
 
 /** Checks that a node's client port accepts connections, and parses its heights and, with `read`, other metrics. Never throws. */

@@ -76,7 +76,7 @@ async function dryRunOne(api: Api, planned: DryRun, namespace: string): Promise<
     if (error.status === 404) return planned;
     // A running pod already counts against the quota.
     if (object.kind === "Pod" && live && exceedsQuota(error.message)) return planned;
-    const refusal = error.message.replace(`${api.config.currentContext}: `, "");
+    const refusal = error.reason;
     const same =
       live && object.kind !== "Pod" && changedPaths(comparable(object), comparable(live)).length === 0;
     return { ...planned, refusal, ...(same ? { unchanged: true } : {}) };

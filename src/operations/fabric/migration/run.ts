@@ -1,6 +1,7 @@
 import { copyVolume, dockerVolume } from "../../../actions/copy-volume.js";
 import { tlsCertificate } from "../../../actions/gates/client-port.js";
 import { gateMember, serverOf } from "../../../actions/gates/member.js";
+import { conditionOf, joinConditions } from "../../../runtime/condition.js";
 import { inParallel } from "../../../runtime/in-parallel.js";
 import { noLimit } from "../../../runtime/limits.js";
 import { asHost } from "../../../runtime/pod.js";
@@ -169,15 +170,16 @@ export const phaseHandlers: Readonly<Record<Phase, (migration: Migration) => Pro
         const behind = joined.filter(
           ({ peer, channel }) => (heights[peer]?.[channel] ?? 0) < (goal[channel] ?? 0),
         );
-        const names = behind.map(
-          ({ peer, channel }) =>
-            `${peer} in ${channel}: height ${heights[peer]?.[channel] ?? 0} of ${goal[channel]}`,
+        const names = behind.map(({ peer, channel }) =>
+          conditionOf(`${peer} in ${channel}: `, {
+            at: heights[peer]?.[channel] ?? 0,
+            of: goal[channel] ?? 0,
+          }),
         );
+        const remedy = ". To rebuild a peer after the migration, pass --accept unread-ledger:PEER";
         return names.length === 0
           ? { done: true }
-          : {
-              observed: `${names.join("; ")}. To rebuild a peer after the migration, pass --accept unread-ledger:PEER`,
-            };
+          : { observed: conditionOf(joinConditions(names, "; "), remedy) };
       },
     );
   },

@@ -62,46 +62,57 @@ function show(value: unknown): string {
 }
 
 /** Returns a line for each command in a new map, because it runs with the secrets of the update. */
-function commandLines(value: unknown, path: Path): string[] {
+function addedCommands(value: unknown, path: Path): SettingChange[] {
   if (/\.(signer\.command|proxyCommand)$/.test(formatPath(path)))
-    return [`${formatPath(path)}: unset → ${show(value)}`];
-  return isMap(value) ? Object.entries(value).flatMap(([key, one]) => commandLines(one, [...path, key])) : [];
+    return [{ name: formatPath(path), change: `unset → ${show(value)}` }];
+  return isMap(value)
+    ? Object.entries(value).flatMap(([key, one]) => addedCommands(one, [...path, key]))
+    : [];
 }
 
 /**
  * Returns one line for each setting that differs, e.g. `fabric.ordering.batch.timeout: 2s → 500ms`. No line has a secret
  * that either side holds in plain text, as the record of an earlier release may.
  */
-export function changedSettingLines(stored: unknown, desired: unknown, path: Path = []): string[] {
+export function changedSettingLines(stored: unknown, desired: unknown): string[] {
+  return changedSettings(stored, desired).map(({ name, change }) => `${name}: ${change}`);
+}
+
+interface SettingChange {
+  readonly name: string;
+  readonly change: string;
+}
+
+export function changedSettings(stored: unknown, desired: unknown, path: Path = []): SettingChange[] {
   if (isDeepStrictEqual(stored, desired)) return [];
   if (isMap(stored) && isMap(desired))
     return Object.keys({ ...stored, ...desired }).flatMap((key) =>
-      changedSettingLines(stored[key], desired[key], [...path, key]),
+      changedSettings(stored[key], desired[key], [...path, key]),
     );
   const name = formatPath(path);
   const before = withoutSecrets(stored, path);
   const after = withoutSecrets(desired, path);
-  if (isDeepStrictEqual(before, after)) return [`${name}: changed`];
+  if (isDeepStrictEqual(before, after)) return [{ name, change: "changed" }];
   const was = show(before);
   const is = show(after);
   if (Array.isArray(before) && Array.isArray(after) && Math.max(was.length, is.length) > shownCharacters) {
     if (before.length === after.length)
-      return before.flatMap((one, at) => changedSettingLines(one, after[at], [...path, at]));
+      return before.flatMap((one, at) => changedSettings(one, after[at], [...path, at]));
     const only = (command: string, list: unknown[], other: unknown[]) => {
       const others = new Set(other.map(show));
       const own = list.map(show).filter((one) => !others.has(one));
       return own.length > 0 ? [`${command} ${own.join(", ")}`] : [];
     };
     const changes = [...only("added", after, before), ...only("removed", before, after)];
-    if (changes.length > 0) return [`${name}: ${changes.join("; ")}`];
+    if (changes.length > 0) return [{ name, change: changes.join("; ") }];
   }
   // The plain side of a value that becomes a secret, or stops being one, may be that secret.
-  if (before === secretPlaceholder || after === secretPlaceholder) return [`${name}: changed`];
+  if (before === secretPlaceholder || after === secretPlaceholder) return [{ name, change: "changed" }];
   if (before === undefined && isMap(after) && is.length > shownCharacters)
-    return [`${name}: added`, ...commandLines(after, path)];
+    return [{ name, change: "added" }, ...addedCommands(after, path)];
   if (after === undefined && isMap(before))
-    return [`${name}: removed${was.length > shownCharacters ? "" : ` (it was ${was})`}`];
-  return [`${name}: ${was} → ${is}`];
+    return [{ name, change: `removed${was.length > shownCharacters ? "" : ` (it was ${was})`}` }];
+  return [{ name, change: `${was} → ${is}` }];
 }
 
 /** Returns `after` with the values of `before` where they cannot be compared, because one is secret, or are ignored. */

@@ -1,6 +1,7 @@
 import type { FaultTolerance } from "../../../protocols/fisco/fault-tolerance.js";
 import { sum } from "../../../protocols/fisco/fault-tolerance.js";
 import type { Standing } from "../../../protocols/fisco/transactions.js";
+import { textOf } from "../../../runtime/condition.js";
 import { byName } from "../../plan/names.js";
 import { standingText } from "../changes/membership.js";
 import {
@@ -106,7 +107,7 @@ function blockingProblems(
     ...(id === undefined || id === nodeId
       ? []
       : [`reports ID ${shortId(nodeId)}, expected ${shortId(id)}: wrong key, or another node on its port`]),
-    ...(reason === undefined ? [] : [reason]),
+    ...(reason === undefined ? [] : [textOf(reason)]),
     ...(isStalled(node, health) ? [`is stalled at height ${height} and view ${view}`] : []),
   ];
 }

@@ -1,3 +1,4 @@
+import { textOf } from "../../../runtime/condition.js";
 import { isUnobserved } from "../../health/quorum/health.js";
 import type { NetworkStatusRules } from "../../health/status/network-status.js";
 import type { Observation } from "../../health/status/observed.js";
@@ -80,7 +81,7 @@ export function partnerFindings(fisco: Pick<FiscoPlan, "partners">, health: Seal
           !consensus.active.has(node.id) &&
           `is disconnected or behind; contact ${node.agency}`
         : isBlocked
-          ? `waiting for ${node.agency}: the node ${waits.reason}. Then run pulumi up`
+          ? `waiting for ${node.agency}: the node ${textOf(waits.reason)}. Then run pulumi up`
           : `has the role ${is}, and is ready to become ${desired}; run pulumi up, or else npx consortium drift`;
     return message ? [{ level: "warn", subject: node.name, message }] : [];
   });

@@ -1,6 +1,7 @@
 /** Evaluates whether applications can commit in a channel, now or after some services have stopped. */
 
 import { isNamedIn, type Signer, sufficientSigners } from "../../../protocols/policy.js";
+import { conditionOf, type Reason } from "../../../runtime/condition.js";
 import type { Channel, ChannelNode, Fault, Requirement } from "../../plan/model/channel.js";
 import {
   certificateFault,
@@ -158,7 +159,9 @@ function nodesBehind(channel: Channel, observed: ChannelObservation): [string, F
   return channel.nodes.flatMap(({ name, upstream }): [string, Fault][] => {
     const health = upstream && healthOf(observed, name);
     const height = (health && heightsOf(health, name)[channel.name]) ?? target;
-    return height < target ? [[name, { state: "down", reason: `height ${height} of ${target}` }]] : [];
+    return height < target
+      ? [[name, { state: "down", reason: conditionOf({ at: height, of: target }) }]]
+      : [];
   });
 }
 
@@ -205,7 +208,7 @@ export interface Outage {
   readonly channel: string;
   readonly requirement: string;
   /** The services whose repair would avoid the outage. Empty if it is unavoidable, in which case nothing is refused. */
-  readonly repairFirst: readonly { readonly service: string; readonly reason: string }[];
+  readonly repairFirst: readonly { readonly service: string; readonly reason: Reason }[];
 }
 
 /**
@@ -273,7 +276,7 @@ function syncFault(channel: Channel, leaving: readonly ChannelNode[], observed: 
       (counts.get(name) ?? 0) >= channel.nodes.filter((one) => one.principals.includes(organization)).length,
   );
   return (node: ChannelNode): NodeState["fault"] => {
-    const down = (reason: string) => ({ state: "down", service: node.name, reason }) as const;
+    const down = (reason: Reason) => ({ state: "down", service: node.name, reason }) as const;
     if (observed.repaired?.includes(node.name)) return undefined;
     // If the leaving nodes are cut off too, the ordering service may be down, which must not block their repair.
     if (
@@ -282,7 +285,7 @@ function syncFault(channel: Channel, leaving: readonly ChannelNode[], observed: 
     )
       return down(cutOffReason);
     if (heightOf(node) + toleratedLag < target)
-      return down(`${channel.title}: height ${heightOf(node)} of ${target}`);
+      return down(conditionOf(`${channel.title}: `, { at: heightOf(node), of: target }));
     return discoversOthers && !counts.get(node.name)
       ? down(`has discovered no other node in ${channel.title}`)
       : undefined;

@@ -1,3 +1,4 @@
+import { conditionOf, type Reason } from "../../../runtime/condition.js";
 import type { Health, Member, Quorum, Tolerance, UnmetCondition } from "./rules.js";
 
 /** Checks whether a member currently participates in its quorum. */
@@ -77,7 +78,7 @@ export function leaderOf(quorum: Quorum, health: Health): string | undefined {
 }
 
 /** Describes why a member is not up. */
-export function whyDown(member: Member, health: Health): string {
+export function whyDown(member: Member, health: Health): Reason {
   const response = health.members[member.name];
   if (response === undefined) return "was not probed";
   const { status, exitCode, outOfMemory, obstacle } = response.container;
@@ -100,7 +101,7 @@ export function whyDown(member: Member, health: Health): string {
 export function downMembers(quorum: Quorum, health: Health): UnmetCondition[] {
   return quorum.members
     .filter((member) => !isUp(member, health))
-    .map((member) => ({ member: member.name, condition: whyDown(member, health) }));
+    .map((member) => ({ member: member.name, ...conditionOf(whyDown(member, health)) }));
 }
 
 /** Returns the tolerance of a quorum that works while `needed` members are up. */

@@ -1,3 +1,4 @@
+import { conditionOf } from "../../../runtime/condition.js";
 import type { Health, Heights, UnmetCondition } from "./rules.js";
 
 /** Blocks by which a node may lag and still count as serving. Heights are not read at the same instant. */
@@ -34,6 +35,6 @@ export function laggingLedgers(
     .filter(([ledger, height]) => (heights[ledger] ?? 0) < height)
     .map(([ledger, height]) => ({
       member,
-      condition: `${rules.ledger ?? ""}${ledger}: height ${heights[ledger] ?? 0} of ${height}`,
+      ...conditionOf(`${rules.ledger ?? ""}${ledger}: `, { at: heights[ledger] ?? 0, of: height }),
     }));
 }

@@ -1,3 +1,4 @@
+import { conditionOf } from "../../../runtime/condition.js";
 import { downMembers, isBroken, isUp, whyDown } from "./health.js";
 import { inRolloutOrder } from "./rollout.js";
 import type { Health, Heights, Quorum, UnmetCondition } from "./rules.js";
@@ -11,7 +12,7 @@ export function notInSync(
 ): readonly UnmetCondition[] {
   const member = quorum.members.find((one) => one.name === name);
   if (!member) throw new Error(`${name} is not a member of the quorum`);
-  if (!isUp(member, health)) return [{ member: name, condition: whyDown(member, health) }];
+  if (!isUp(member, health)) return [{ member: name, ...conditionOf(whyDown(member, health)) }];
   return health.rules.unmetMemberConditions(quorum, member, health, target);
 }
 

@@ -1,3 +1,4 @@
+import { type Condition, conditionOf, joinConditions, type Reason } from "../../../runtime/condition.js";
 import type { PlannedQuorum } from "../../plan/model/quorum.js";
 import {
   certificateFault,
@@ -24,7 +25,12 @@ export type RestartVerdict =
       /** Unavoidable interruptions, because the quorum is too small to tolerate a member being down. */
       readonly warnings: readonly string[];
     }
-  | { readonly ok: false; readonly refused: string; readonly remedy: string };
+  | {
+      readonly ok: false;
+      readonly refused: string;
+      readonly remedy: string;
+      readonly parts?: Condition["parts"];
+    };
 
 /**
  * Simulates restarting these members one at a time, in order. A broken member may always restart and counts as up
@@ -41,23 +47,20 @@ export function mayRestart(quorum: Quorum, health: Health, order: readonly strin
     if (up.has(name) && !idle.has(name)) {
       const loss = health.rules.lossWithout([name], { quorum, health, up, idle });
       if (loss.refused !== undefined) {
-        const missing = quorum.members.flatMap((one) => {
+        const missing = quorum.members.flatMap((one): Reason[] => {
           const why = idle.get(one.name);
-          if (why !== undefined) return [`${one.name} (${why})`];
+          if (why !== undefined) return [conditionOf(`${one.name} (`, why, ")")];
           if (degraded.includes(one.name)) return [`${one.name} (partly out of sync)`];
           if (!up.has(one.name)) return [one.name];
           return isUp(one, health) && health.rules.voteless?.(one, health).length
             ? [`${one.name} (has no vote; see npx consortium status)`]
             : [];
         });
-        return {
-          ok: false,
-          refused: `${name} cannot be stopped now: ${loss.refused}`,
-          remedy:
-            missing.length > 0
-              ? `restore first: ${missing.join(", ")}`
-              : (loss.remedy ?? "wait until the replicas have caught up"),
-        };
+        const { condition: remedy, parts } =
+          missing.length > 0
+            ? conditionOf("restore first: ", joinConditions(missing, ", "))
+            : conditionOf(loss.remedy ?? "wait until the replicas have caught up");
+        return { ok: false, refused: `${name} cannot be stopped now: ${loss.refused}`, remedy, parts };
       }
       for (const warning of loss.warnings) warnings.add(warning);
     }
@@ -115,11 +118,11 @@ export function obstaclesToStopping(quorum: Quorum, health: Health, name: string
   }
   // An unreachable member may be up.
   if (health.members[name]?.container.status === "unknown")
-    return [{ member: name, condition: whyDown({ name }, health) }];
+    return [{ member: name, ...conditionOf(whyDown({ name }, health)) }];
   const permission = mayRestart(quorum, health, [name]);
-  return permission.ok
-    ? []
-    : [{ member: "refused", condition: `${permission.refused}; ${permission.remedy}` }, ...down];
+  if (permission.ok) return [];
+  const { refused, remedy, parts } = permission;
+  return [{ member: "refused", ...conditionOf(`${refused}; `, { condition: remedy, parts }) }, ...down];
 }
 
 /** Returns an outage warning if a quorum of this size cannot stay available while one member is replaced. */
@@ -154,6 +157,6 @@ function upMembers(quorum: Quorum, health: Health, stopping: readonly string[]):
   return new Set(up.filter((name) => stopping.includes(name) || !hasInvalidCertificate(name, health)));
 }
 
-function idleMembers(quorum: Quorum, health: Health): ReadonlyMap<string, string> {
+function idleMembers(quorum: Quorum, health: Health): ReadonlyMap<string, Reason> {
   return health.rules.idle?.(quorum, health) ?? new Map();
 }

@@ -1,3 +1,4 @@
+import { textOf } from "../../../runtime/condition.js";
 import { awaitsNewKey, certificateFault, degradedMembers, isBroken, leaderOf, whyDown } from "./health.js";
 import type { Health, Quorum } from "./rules.js";
 
@@ -27,7 +28,7 @@ export function restartOrder(quorum: Quorum, health: Health, chosen: readonly st
   return [
     ...unready.map((member) => ({
       member: member.name,
-      reason: `first (not ready): ${health.rules.idle?.(quorum, health).get(member.name) ?? whyDown(member, health)}`,
+      reason: `first (not ready): ${textOf(health.rules.idle?.(quorum, health).get(member.name) ?? whyDown(member, health))}`,
     })),
     ...degraded.map((member) => ({ member, reason: "before healthy members (partly out of sync)" })),
     ...rejected.map(({ name }) => ({

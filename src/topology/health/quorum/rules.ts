@@ -1,3 +1,4 @@
+import type { Condition, Reason } from "../../../runtime/condition.js";
 import type { ContainerState } from "../../../runtime/docker/container-state.js";
 import type { Contract, Fault } from "../../plan/model/channel.js";
 import type { PlannedService } from "../../plan/model/service.js";
@@ -31,7 +32,7 @@ export interface MemberProbeResult {
   /** The reason the last probe failed. */
   readonly problem?: string;
   /** Set while it rebuilds its databases from its own blocks. The text changes as long as that progresses. */
-  readonly replay?: string;
+  readonly replay?: Reason;
   /** Set if the member runs, but the probe failed before it reached the member, e.g. without a client certificate. */
   readonly unprobed?: true;
   /** Set if its process runs, and neither answers nor refuses the probe. */
@@ -55,11 +56,9 @@ export interface Health<A extends MemberProbeResult = MemberProbeResult> {
 }
 
 /** A condition that does not hold yet. */
-export interface UnmetCondition {
+export interface UnmetCondition extends Condition {
   /** The member that does not meet it. */
   readonly member: string;
-  /** The condition and the observed state. */
-  readonly condition: string;
   /** Whether only the operator can meet it, which shortens the wait. */
   readonly needsAction?: boolean;
   /** Set if it follows from the other conditions and gives advice, which is shown only if the wait fails. */
@@ -96,7 +95,7 @@ export interface RestartSimulation<A extends MemberProbeResult = MemberProbeResu
   /** Members that are up at this step. */
   readonly up: ReadonlySet<string>;
   /** Members that respond but do not participate in consensus, with the reason. */
-  readonly idle: ReadonlyMap<string, string>;
+  readonly idle: ReadonlyMap<string, Reason>;
 }
 
 /**
@@ -157,7 +156,7 @@ export interface QuorumRules<A extends MemberProbeResult = MemberProbeResult> {
   /** Returns the leader, if any. */
   leader?(quorum: Quorum, health: Health<A>): string | undefined;
   /** Returns the members that respond but do not participate in consensus, with the reason. */
-  idle?(quorum: Quorum, health: Health<A>): ReadonlyMap<string, string>;
+  idle?(quorum: Quorum, health: Health<A>): ReadonlyMap<string, Reason>;
   /** Returns the live members that are missing from at least one of their channels or partitions. */
   degraded?(quorum: Quorum, health: Health<A>): readonly string[];
   /**

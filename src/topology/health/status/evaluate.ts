@@ -91,10 +91,10 @@ export function statusOf(
     findings,
     alarms: Object.fromEntries(
       Object.entries(alarms).flatMap(([name, { cause, ...remedy }]) => {
-        const subjects = findings
-          .filter(({ alarm }) => alarm === name)
-          .map(({ subject }) => subject.split(" on ")[0]);
-        const affected = statuses.map(({ service }) => service).filter((one) => subjects.includes(one));
+        const subjects = findings.filter(({ alarm }) => alarm === name).map(({ subject }) => subject);
+        const affected = statuses
+          .filter((one) => subjects.includes(one.service) || subjects.includes(subjectOf(one)))
+          .map(({ service }) => service);
         return subjects.length > 0
           ? [[name, { cause, action: actionFor(remedy, affected, plan.stack) }]]
           : [];
@@ -158,9 +158,12 @@ function unhealthyServiceFindings(
   return statuses
     .filter(({ server }) => servers[server] !== undefined && servers[server].engineProblem === undefined)
     .flatMap(({ service, server, level, message, alarm }) =>
-      level === "good" ? [] : finding(level, `${service} on ${server}`, message, alarm),
+      level === "good" ? [] : finding(level, subjectOf({ service, server }), message, alarm),
     );
 }
+
+const subjectOf = ({ service, server }: Pick<ServiceStatus, "service" | "server">) =>
+  `${service} on ${server}`;
 
 function quorumFindings(
   quorums: readonly ObservedQuorum[],

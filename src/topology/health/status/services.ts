@@ -1,3 +1,4 @@
+import { textOf } from "../../../runtime/condition.js";
 import type { ObservedContainer } from "../../../runtime/docker/container-state.js";
 import { traitsOf } from "../../networks.js";
 import { shortId } from "../../plan/images/catalogue.js";
@@ -83,7 +84,7 @@ function evaluateService(
   }
   const runner = observed.servers[service.server]?.node === undefined ? "Docker" : "the kubelet";
   const [replay] = observed.quorums.flatMap(({ health }) => health.members[service.name]?.replay ?? []);
-  if (replay) return { level: "bad", message: replay, alarm: "replaying" };
+  if (replay) return { level: "bad", message: textOf(replay), alarm: "replaying" };
   const [fault] = observed.quorums.flatMap(({ health }) => certificateFault(service.name, health) ?? []);
   if (fault) return { level: "bad", message: fault, alarm: "certificate-rejected" };
   const cannotWrite = observed.quorums.some(({ health }) => health.members[service.name]?.writeFailure);

@@ -1,4 +1,5 @@
 import type { SignatureTree, Signer } from "../../../protocols/policy.js";
+import type { Reason } from "../../../runtime/condition.js";
 
 /** What applications use as a whole, such as a channel or a chain, with what it needs to commit a transaction. */
 export interface Channel {
@@ -50,5 +51,5 @@ export interface Contract {
 export interface Fault {
   /** `absent`: it has not joined the channel, which an update does only after its restarts. */
   readonly state: "down" | "absent" | "unknown";
-  readonly reason: string;
+  readonly reason: Reason;
 }

@@ -1,3 +1,4 @@
+import { conditionOf } from "../../../../runtime/condition.js";
 import { awaitsNewKey, downMembers, isUp } from "../../../health/quorum/health.js";
 import { heightsOf, laggingLedgers, toleratedLag } from "../../../health/quorum/heights.js";
 import {
@@ -229,11 +230,14 @@ function missingBlocks(quorum: Quorum, removed: string, health: Health<PeerRespo
     if (joined.some((name) => heightOf(name) >= height)) return [];
     // If no other peer is in the channel and none is down, the organisation is removing its last peer from the channel.
     return [
-      ...joined.map((member) => ({ member, condition: `lags at height ${heightOf(member)} of ${height}` })),
+      ...joined.map((member) => ({
+        member,
+        ...conditionOf("lags at ", { at: heightOf(member), of: height }),
+      })),
       ...downMembers(quorum, health),
-    ].map(({ member, condition }) => ({
-      member,
-      condition: `${condition}, so ${removed} may hold the only copy of private data of channel ${channel}`,
+    ].map((unmet) => ({
+      member: unmet.member,
+      ...conditionOf(unmet, `, so ${removed} may hold the only copy of private data of channel ${channel}`),
     }));
   });
 }

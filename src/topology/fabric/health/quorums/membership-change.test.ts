@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { textOf } from "../../../../runtime/condition.js";
 import { channelHeight, membershipObstacles } from "./membership-change.js";
 
 test.each([
@@ -33,7 +34,7 @@ test.each([
   "$change waits for $waitsFor",
   ({ type = "etcdraft", heights, size = heights.length, joining, waitsFor }) => {
     const own = heights.map((height, index) => ({ name: `o${index}`, height }));
-    expect(membershipObstacles({ type, size, own, joining }, 900)).toEqual(waitsFor);
+    expect(membershipObstacles({ type, size, own, joining }, 900).map(textOf)).toEqual(waitsFor);
   },
 );
 

@@ -1,4 +1,5 @@
 import { quorumSize } from "../../../../protocols/fabric/consensus-traits.js";
+import { conditionOf, type Reason } from "../../../../runtime/condition.js";
 
 /** One of the stack's orderers, as its channel is about to get other consenters. */
 export interface OrdererHeight {
@@ -25,11 +26,12 @@ export function membershipObstacles(
     readonly joining: string | undefined;
   },
   goal: number,
-): string[] {
+): Reason[] {
   const down = next.own.filter(({ height }) => typeof height === "string");
   const lacksQuorum = next.size - down.length < quorumSize(next, next.size);
-  return next.own.flatMap(({ name, height }) => {
-    if (typeof height === "number") return height < goal ? `${name}: height ${height} of ${goal}` : [];
+  return next.own.flatMap(({ name, height }): Reason | [] => {
+    if (typeof height === "number")
+      return height < goal ? conditionOf(`${name}: `, { at: height, of: goal }) : [];
     return lacksQuorum || name === next.joining ? `${name}: ${height}` : [];
   });
 }

@@ -2,6 +2,7 @@ import type { FaultTolerance } from "../../../../protocols/fisco/fault-tolerance
 import { faultTolerance, sum } from "../../../../protocols/fisco/fault-tolerance.js";
 import type { ChainMembers, FiscoNodeState } from "../../../../protocols/fisco/readings.js";
 import type { Standing } from "../../../../protocols/fisco/transactions.js";
+import { type Condition, conditionOf, type Reason } from "../../../../runtime/condition.js";
 import { isUp } from "../../../health/quorum/health.js";
 import type { Health, Heights, MemberProbeResult, Quorum } from "../../../health/quorum/rules.js";
 import { groupedBy } from "../../../plan/services-on.js";
@@ -39,7 +40,7 @@ export interface Consensus {
   readonly highest: number;
   readonly responding: readonly RespondingNode[];
   /** Members that respond but cannot take part in consensus although they should, with the reason. */
-  readonly idle: ReadonlyMap<string, string>;
+  readonly idle: ReadonlyMap<string, Reason>;
   /** The idle members whose view the other sealers cannot adopt. Only a restart resets a view. */
   readonly ahead: readonly string[];
   /** IDs of the sealers that take part in consensus, including `external`. */
@@ -86,7 +87,7 @@ export function consensusOf({ members }: Pick<Quorum, "members">, health: Sealer
     newest?.height ?? 0,
     confirmedHeight(newest?.peerHeights ?? {}, weightOf, tolerance),
   );
-  const idle = new Map<string, string>();
+  const idle = new Map<string, Reason>();
   for (const { name, state, role } of responding) {
     const { nodeId, peers, height, genesisHash = newest?.genesisHash } = state;
     const reached = sum([...new Set([nodeId, ...peers])].map(weightOf));
@@ -103,7 +104,7 @@ export function consensusOf({ members }: Pick<Quorum, "members">, health: Sealer
         name,
         `is connected to too few sealers: weight ${reached} with its own, ${tolerance.needed} required`,
       );
-    else if (highest - height > maxBlockLag) idle.set(name, `is catching up: height ${height} of ${highest}`);
+    else if (highest - height > maxBlockLag) idle.set(name, catchingUp(height, highest));
   }
   const isWorking = ({ name, role }: RespondingNode) => role === "sealer" && !idle.has(name);
   const ahead = aheadInView(responding.filter(isWorking), weightOf, tolerance);
@@ -206,3 +207,5 @@ function newestOf(states: readonly FiscoNodeState[]): FiscoNodeState | undefined
 export function shortId(id: string): string {
   return `${id.slice(0, 8)}…`;
 }
+
+export const catchingUp = (at: number, of: number): Condition => conditionOf("is catching up: ", { at, of });

@@ -1,5 +1,6 @@
 import type { ChainMembers } from "../../../../protocols/fisco/readings.js";
 import type { Change } from "../../../../protocols/fisco/transactions.js";
+import { conditionOf, type Reason } from "../../../../runtime/condition.js";
 import { whyDown } from "../../../health/quorum/health.js";
 import type { Quorum, UnmetCondition } from "../../../health/quorum/rules.js";
 import { groupedBy } from "../../../plan/services-on.js";
@@ -13,6 +14,7 @@ import {
 import { admit, type WaitingNode, weightObstacle } from "../../plan/partners/admission.js";
 import {
   type Consensus,
+  catchingUp,
   consensusOf,
   hasQuorum,
   maxBlockLag,
@@ -47,8 +49,11 @@ export function nextChange(
   const { newest, responding, active } = consensus;
   const down = quorum.members
     .filter((member) => responding.every(({ name }) => name !== member.name))
-    .map((member) => ({ member: member.name, condition: whyDown(member, health) }));
-  const inactive = [...down, ...[...consensus.idle].map(([member, condition]) => ({ member, condition }))];
+    .map((member) => ({ member: member.name, ...conditionOf(whyDown(member, health)) }));
+  const inactive = [
+    ...down,
+    ...[...consensus.idle].map(([member, why]) => ({ member, ...conditionOf(why) })),
+  ];
   const blocked = (condition: string) => ({ unmet: [{ member: "chain", condition }, ...inactive] });
   if (!newest || newest.height < height) return blocked(`no node reports block ${height}`);
   const sealers = responding.filter(({ state }) => active.has(state.nodeId));
@@ -78,7 +83,7 @@ export function nextChange(
         .filter(({ name }) => desired.some((one) => one.name === name && !one.settled))
         .map(({ name, state }) => ({
           member: name,
-          condition: `is catching up: height ${state.height} of ${newest.height}`,
+          ...catchingUp(state.height, newest.height),
         })),
     };
   // Only this change must be possible now. A node for a later one may still be starting.
@@ -86,8 +91,8 @@ export function nextChange(
     quorumObstacle(newest, [change], live) ??
     (weightObstacle(newest, [change], nodes, admission) && weightObstacle(newest, changes, nodes, admission));
   if (obstacle !== undefined) return blocked(obstacle);
-  const condition = whyNotReady(change, consensus, height);
-  if (condition !== undefined) return { unmet: [{ member: change.name, condition }] };
+  const why = whyNotReady(change, consensus, height);
+  if (why !== undefined) return { unmet: [{ member: change.name, ...conditionOf(why) }] };
   const [sender] = sealers.toSorted(
     (a, b) =>
       Number(a.state.nodeId === change.id) - Number(b.state.nodeId === change.id) ||
@@ -118,7 +123,7 @@ function whyNotReady(
   { name, id, from, to }: Change,
   consensus: Consensus,
   height: number,
-): string | undefined {
+): Reason | undefined {
   const node = consensus.responding.find(({ state }) => state.nodeId === id);
   if (from.role === "sealer" || to.role === "free" || !node) return undefined;
   const unconnected = unconnectedSealers(node, consensus).filter((other) => !consensus.idle.has(other));
@@ -130,9 +135,7 @@ function whyNotReady(
   // The node must have the block that added it. A removed observer still lists itself, so its list is not enough.
   const behind =
     node.state.height < Math.max(height, highest - maxBlockLag) || !node.state.observers.includes(id);
-  return to.role === "sealer" && behind
-    ? `is catching up: height ${node.state.height} of ${highest}`
-    : undefined;
+  return to.role === "sealer" && behind ? catchingUp(node.state.height, highest) : undefined;
 }
 
 /** The predicted membership changes of an update. */

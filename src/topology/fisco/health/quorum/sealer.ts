@@ -1,5 +1,6 @@
 import { faultsTolerated, sum } from "../../../../protocols/fisco/fault-tolerance.js";
 import { madeProgress, progressWindowSeconds } from "../../../../protocols/fisco/readings.js";
+import { conditionOf } from "../../../../runtime/condition.js";
 import { heightsOf, laggingLedgers } from "../../../health/quorum/heights.js";
 import {
   interruption,
@@ -13,6 +14,7 @@ import {
 import { standingText } from "../../changes/membership.js";
 import {
   type Consensus,
+  catchingUp,
   consensusOf,
   hasQuorum,
   maxBlockLag,
@@ -160,7 +162,7 @@ function otherOwnersConditions(
   if (unseen.length > members.length - responding.length && seconds < redialSeconds)
     return [{ member: name, condition: "is not connected to all sealers of other owners" }];
   return highest - (newest?.height ?? highest) > maxBlockLag
-    ? [{ member: name, condition: `is catching up: height ${state.height} of ${highest}` }]
+    ? [{ member: name, ...catchingUp(state.height, highest) }]
     : [];
 }
 
@@ -173,7 +175,7 @@ function requiredRestarts(consensus: Consensus, { members }: SealerHealth): Unme
   );
   return hasQuorum(consensus)
     ? []
-    : ahead.map((member) => ({ member, condition: idle.get(member) ?? "", needsAction: !starting }));
+    : ahead.map((member) => ({ member, ...conditionOf(idle.get(member) ?? ""), needsAction: !starting }));
 }
 
 /** Checks whether a sealer has made no progress since it was first probed. */

@@ -1,3 +1,4 @@
+import { conditionOf } from "../../../../runtime/condition.js";
 import { whyDown } from "../../../health/quorum/health.js";
 import type { Quorum, UnmetCondition } from "../../../health/quorum/rules.js";
 import { type Consensus, consensusOf, type SealerHealth } from "./consensus.js";
@@ -29,7 +30,7 @@ export function unableToFollow(quorum: Quorum, health: SealerHealth, version: st
       ? []
       : {
           member: member.name,
-          condition: found ? `runs ${found} instead of ${version}` : whyDown(member, health),
+          ...conditionOf(found ? `runs ${found} instead of ${version}` : whyDown(member, health)),
         };
   });
 }

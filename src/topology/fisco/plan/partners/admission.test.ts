@@ -5,6 +5,7 @@ import {
   type Observed,
   observedChain,
 } from "../../../../../test/support/topology/fisco/health.js";
+import { textOf } from "../../../../runtime/condition.js";
 import { mayRestart } from "../../../health/quorum/may-restart.js";
 import { changeText } from "../../changes/membership.js";
 import { nextChange, simulateChanges } from "../../health/quorum/next-change.js";
@@ -53,7 +54,7 @@ test.each([
   const health = seenBy("1234", words);
   const { change, unmet, waiting = [] } = nextChange(membersOf(health), health, desired(wanted), 0);
   expect([change && changeText(change), unmet]).toEqual([sent, []]);
-  expect(waiting.map((one) => `${one.name} ${one.reason}`)).toEqual(reason ? [reason] : []);
+  expect(waiting.map((one) => `${one.name} ${textOf(one.reason)}`)).toEqual(reason ? [reason] : []);
 });
 
 test("one sealer's report does not promote a partner's node", () => {

@@ -1,13 +1,14 @@
 import { faultTolerance, sum } from "../../../../protocols/fisco/fault-tolerance.js";
 import type { ChainMembers } from "../../../../protocols/fisco/readings.js";
 import type { Change } from "../../../../protocols/fisco/transactions.js";
+import type { Reason } from "../../../../runtime/condition.js";
 import { type DesiredMember, observer, standingOf } from "../../changes/membership.js";
-import { type Consensus, maxBlockLag } from "../../health/quorum/consensus.js";
+import { type Consensus, catchingUp, maxBlockLag } from "../../health/quorum/consensus.js";
 
 /** A partner's node that cannot get its role or weight yet. */
 export interface WaitingNode {
   readonly name: string;
-  readonly reason: string;
+  readonly reason: Reason;
   /** Set if the wait ends without anyone's action. */
   readonly synchronising?: true;
 }
@@ -42,7 +43,7 @@ export function admit(consensus: Consensus, desired: readonly DesiredMember[], h
     const highest = newest?.height ?? 0;
     const reached = Math.min(...own.map(({ peerHeights }) => peerHeights?.[id] ?? 0));
     if (now.role === "free" || reached < Math.max(1, height, highest - maxBlockLag))
-      return { reason: `is catching up: height ${reached} of ${highest}`, synchronising: true };
+      return { reason: catchingUp(reached, highest), synchronising: true };
     // Its height is only its own claim, so the chain must not depend on its owner.
     const others = [...active].filter(
       (one) => !desired.some((node) => node.id === one && node.partner === partner),
