@@ -133,8 +133,8 @@ export async function runAction<Name extends ActionName>({
   const input = JSON.parse(await resolvedValue(pulumi.jsonStringify({ spec, secrets: secrets ?? {} })));
   const { run } = await loadAction(action);
   try {
-    return (await withHookLogins((ssh) =>
-      inScope({ signal: new AbortController().signal, ssh, log }, () =>
+    return (await withHookLogins((ssh, signal) =>
+      inScope({ signal, ssh, log }, () =>
         asCommand("pulumi up", () => run(input.spec, input.secrets)),
       ),
     )) as ResultOf<Name>;

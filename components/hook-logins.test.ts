@@ -18,3 +18,21 @@ test.each([
   expect((await withHookLogins(async (ssh) => ssh)) === first).toBe(row.isKept);
   registration.resolve();
 });
+
+test("an interrupt aborts a running hook and closes its logins before it ends the process", async () => {
+  const { withHookLogins } = await import("./hook-logins.js");
+  const killed = Promise.withResolvers();
+  const kill = vi.spyOn(process, "kill").mockImplementation((_pid, signal) => killed.resolve(signal));
+  const others = process.listeners("SIGINT");
+  const closed = vi.fn(async () => expect(kill).not.toHaveBeenCalled());
+  const hook = withHookLogins(async (ssh, signal) => {
+    vi.spyOn(ssh, "close").mockImplementation(closed);
+    process.listeners("SIGINT").find((one) => !others.includes(one))("SIGINT");
+    signal.throwIfAborted();
+  });
+  await expect(hook).rejects.toThrow("cancelled. Run pulumi up again");
+  expect(await killed.promise).toBe("SIGINT");
+  expect(closed).toHaveBeenCalledOnce();
+  expect(process.listeners("SIGINT")).toEqual(others);
+  kill.mockRestore();
+});

@@ -1,5 +1,6 @@
 /** The SSH logins that all hooks share. They must be closed in time, because the program ends only with an empty event loop. */
 
+import { setMaxListeners } from "node:events";
 import { SshPool } from "../src/runtime/ssh/pool.js";
 
 /** While a registration is pending. It is bounded, so that one that never ends cannot keep the program running. */
@@ -39,14 +40,25 @@ export function keepLoginsUntil(registered: Promise<unknown>): void {
   });
 }
 
+const cancelled = new AbortController();
+setMaxListeners(0, cancelled.signal);
+const stopSignals = ["SIGINT", "SIGTERM"] as const;
+
+/** Terminates the hooks' commands on the servers, which would outlive this process, and then lets the signal end it. */
+function cancel(signal: NodeJS.Signals): void {
+  for (const name of stopSignals) process.off(name, cancel);
+  cancelled.abort(new Error("cancelled. Run pulumi up again to continue"));
+  void pool.close().finally(() => process.kill(process.pid, signal));
+}
+
 /** Runs a hook's action with the shared logins. */
-export async function withHookLogins<T>(work: (ssh: SshPool) => Promise<T>): Promise<T> {
-  pending.hooks += 1;
+export async function withHookLogins<T>(work: (ssh: SshPool, signal: AbortSignal) => Promise<T>): Promise<T> {
+  if (pending.hooks++ === 0) for (const name of stopSignals) process.on(name, cancel);
   clearTimeout(idle);
   try {
-    return await work(pool);
+    return await work(pool, cancelled.signal);
   } finally {
-    pending.hooks -= 1;
+    if (--pending.hooks === 0) for (const name of stopSignals) process.off(name, cancel);
     scheduleClose();
   }
 }

@@ -10,7 +10,7 @@ import type { AdminContext, FabricNode } from "../../src/topology/fabric/state/s
 import type { Plan } from "../../src/topology/plan/model/plan.js";
 import type { PlannedService } from "../../src/topology/plan/model/service.js";
 import type { Inputs } from "../action.js";
-import { bundleSpec, type PublicBundle } from "./pki/public-bundle.js";
+import type { PublicBundle } from "./pki/public-bundle.js";
 
 /** The timeout of an admin operation, including retries. On a slow machine, the first deployment needs most of it. */
 export const adminDeadlineSeconds = 600;
@@ -53,7 +53,7 @@ export function adminLocation(
   return {
     stack: plan.stack,
     trustedBlocks: plan.networks.fabric?.trustedBlocks,
-    organization: { name: organization.name, ...bundleSpec(bundle), tlsCaCertificate: bundle.tlsCaBundle },
+    organization: { name: organization.name, mspId: bundle.mspId, tlsCaCertificate: bundle.tlsCaBundle },
     server: serverOf(plan, peer),
     orderers: { tlsCaCertificate: ordererTlsCa, nodes: ordererNodes(plan) },
     deadlineSeconds: adminDeadlineSeconds,

@@ -26,6 +26,7 @@ const container = `bench-${peer.name}`;
 const fabricDefaults = {
   CORE_PEER_GOSSIP_PUBLISHSTATEINFOINTERVAL: "4s",
   CORE_PEER_GOSSIP_REQUESTSTATEINFOINTERVAL: "4s",
+  CORE_PEER_GOSSIP_RECONNECTINTERVAL: "25s",
 };
 
 /** Returns the report. @param restarts how often the peer is restarted with each setting */

@@ -15,23 +15,23 @@ command:local:Command:
   s3-prepare: cf0e26cc34faf74e
   s4-prepare: d0cc1bba2e926d48
 consortium:fabric:AnchorPeers:
-  mychannel-anchors-Org1: 8d38bf9ecdbb162f
-  mychannel-anchors-Org5: 90788962e350d32d
+  mychannel-anchors-Org1: 6a829c856cba5170
+  mychannel-anchors-Org5: 4de4a282d7881730
 consortium:fabric:ChaincodeApproval:
-  mychannel-mycc-approve-Org1: bcbfe30363d8b4cc
-  mychannel-mycc-approve-Org5: 6c674b2ee8c9182d
+  mychannel-mycc-approve-Org1: 0addb2c59873ccc3
+  mychannel-mycc-approve-Org5: 21a1d7a94a98b0c6
 consortium:fabric:ChaincodeDefinition:
-  mychannel-mycc-commit: 46ca1d1ab2ce48dc
+  mychannel-mycc-commit: 368398588cadccd0
 consortium:fabric:ChaincodePackage:
-  mychannel-mycc-install-Org1: 7e5a32cfbe3ff3bb
-  mychannel-mycc-install-Org5: c673a17d35d6b604
+  mychannel-mycc-install-Org1: 825063f08f717ad9
+  mychannel-mycc-install-Org5: a1267bce83bfcef9
 consortium:fabric:ChaincodeRelease:
-  mychannel-mycc-release: dc6e307a426aab7a
+  mychannel-mycc-release: 5cf92d2c8bd3d8ad
 consortium:fabric:ChannelConfig:
   mychannel-config: 22d9a14c5518eddc
 consortium:fabric:ChannelMembership:
-  mychannel-join-Org1: a0ddef4f3e25da56
-  mychannel-join-Org5: d30c3ecfd7593f1c
+  mychannel-join-Org1: bf14297e27462ce5
+  mychannel-join-Org5: f293c8754b2dda27
 consortium:fabric:GenesisBlock:
   mychannel-genesis: 5d5a9c26dbc9065a
 consortium:fabric:GenesisHash:
@@ -42,8 +42,8 @@ consortium:fabric:ManagedSettings:
   mychannel-managed: 564ba0ffe9d34f7a
 consortium:gate:Healthy:
   orderers-healthy: 82b076c892afb169
-  peers-Org1-healthy: a21725dceda20d35
-  peers-Org5-healthy: bc49c9374aeeee0e
+  peers-Org1-healthy: c592ffa3ca15366a
+  peers-Org5-healthy: 1829db533fa80b3f
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: 59b7cad628f11a38
   foo27.org5.example.com-in-sync: 37df4c771bc9f60c
@@ -53,11 +53,11 @@ consortium:gate:InSync:
   orderer3.example.com-in-sync: e3bf40d831ebd6cb
   peer0.org1.example.com-in-sync: 2605a76e7e1f44d6
 consortium:gate:Preflight:
-  preflight: 5052eaa5f693c2d6
+  preflight: 41d3aecb5efb7062
 consortium:gate:Ready:
   orderers-ready: 731cd1e32aad4202
-  peers-Org1-ready: 6c42c3accbc4708b
-  peers-Org5-ready: 66579065b27e7a5b
+  peers-Org1-ready: bdd1b8686b983c6b
+  peers-Org5-ready: 21ec9ca6858274eb
 consortium:gate:Registry:
   images-registry-ready: 8daf8f7e6acac977
 consortium:gate:Service:
@@ -65,7 +65,7 @@ consortium:gate:Service:
   mycc-23664-mychannel-foo27.org5.example.com-ready: d90540c64bcc11e3
   mycc-23664-mychannel-peer0.org1.example.com-ready: 526ec37dccd4b067
 consortium:gate:SmokeTest:
-  mychannel-smoke: 0dad7b056d3909a4
+  mychannel-smoke: 7e593c7bb9aaaac7
 consortium:images:Load:
   s4-load-images: 11f1ad5beb9706f7
 consortium:images:Push:
@@ -80,8 +80,8 @@ consortium:server:HostsFile:
   s3-hosts: f930ed465a4869a7
   s4-hosts: c6b88f1b595b6b47
 docker:index/container:Container:
-  bft-bar.org5.example.com: 8c5a3917077cef54 spec 1fb73da8d6bbae85
-  bft-foo27.org5.example.com: 6d8d3f058e50c6c0 spec 45ac8c54a1a3380e
+  bft-bar.org5.example.com: 5129b485bc13c5d5 spec e25bc55d008e08a6
+  bft-foo27.org5.example.com: b4a64ef4229a9b6c spec 68ef48cda2317d8b
   bft-mycc-23664-mychannel-bar.org5.example.com: 949c044381074ab8 spec becc927847a9ebf3
   bft-mycc-23664-mychannel-foo27.org5.example.com: 9c5a56459109b832 spec 4067054ee0c61771
   bft-mycc-23664-mychannel-peer0.org1.example.com: d19db404402915e1 spec abecdd1e30a1f491
@@ -89,7 +89,7 @@ docker:index/container:Container:
   bft-orderer1.example.com: 602aea552d632bc8 spec 3acedf7db0818c50
   bft-orderer2.example.com: 4fdee44e9700c30a spec 3a4e9359e75882ff
   bft-orderer3.example.com: 1f8a6114c24335ad spec 203b2a8eeceb8cf7
-  bft-peer0.org1.example.com: d8c800c8bd40fb15 spec 2895ec949a08722a
+  bft-peer0.org1.example.com: a094c6d438cb4ec3 spec 764087bb8705ac29
   bft-registry: a83f058e8682faf0 spec aceaeac6a8b09303
 docker:index/network:Network:
   bft-chaincode-on-s1: 2c622b328c02e461

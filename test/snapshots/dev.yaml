@@ -14,23 +14,23 @@ command:local:Command:
   s3-prepare: 60cc6aa55ef2df52
   s4-prepare: 10ced679e2c81ba8
 consortium:fabric:AnchorPeers:
-  mychannel-anchors-Org1: 2a2227de74068c15
-  mychannel-anchors-Org5: 2f96182910639ba6
+  mychannel-anchors-Org1: dcc28c7987c6c8e0
+  mychannel-anchors-Org5: 678c0eb37b04e8f7
 consortium:fabric:ChaincodeApproval:
-  mychannel-mycc-approve-Org1: def109f1514dd534
-  mychannel-mycc-approve-Org5: 9a1653b99f2db3e1
+  mychannel-mycc-approve-Org1: 63ebd36fb8e5d8f6
+  mychannel-mycc-approve-Org5: ea248539e0f9f825
 consortium:fabric:ChaincodeDefinition:
-  mychannel-mycc-commit: cf8f32bf6dabe09a
+  mychannel-mycc-commit: "6629469079577730"
 consortium:fabric:ChaincodePackage:
-  mychannel-mycc-install-Org1: 6c2d515e88e1e029
-  mychannel-mycc-install-Org5: 1f1c6d252fce71e7
+  mychannel-mycc-install-Org1: dac368e3dbcd565a
+  mychannel-mycc-install-Org5: d4677aecdccd8550
 consortium:fabric:ChaincodeRelease:
-  mychannel-mycc-release: a31ae05d588ac38c
+  mychannel-mycc-release: 79384a5948731424
 consortium:fabric:ChannelConfig:
   mychannel-config: 23eb3de5531148d4
 consortium:fabric:ChannelMembership:
-  mychannel-join-Org1: fb6b822687041156
-  mychannel-join-Org5: 5f7caccaafc4461c
+  mychannel-join-Org1: 886fe0f2db7d07a1
+  mychannel-join-Org5: 3868d8eda98f2297
 consortium:fabric:GenesisBlock:
   mychannel-genesis: d51e3b250e119379
 consortium:fabric:GenesisHash:
@@ -41,8 +41,8 @@ consortium:fabric:ManagedSettings:
   mychannel-managed: 86fb006c2afcb255
 consortium:gate:Healthy:
   orderers-healthy: e2247e17c7a42950
-  peers-Org1-healthy: 263659bce0460a2b
-  peers-Org5-healthy: f5868b5ff35b6fb9
+  peers-Org1-healthy: 2e9a28a4f8bdf190
+  peers-Org5-healthy: 6bc9198d56089401
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: e8ac34b7aa1dfccd
   foo27.org5.example.com-in-sync: 72148dd30e1b2872
@@ -51,11 +51,11 @@ consortium:gate:InSync:
   orderer2.example.com-in-sync: e04213af6814b4c3
   peer0.org1.example.com-in-sync: 514e7002170aa5e3
 consortium:gate:Preflight:
-  preflight: 19a0fbf0d68a4ce0
+  preflight: 83c6262e6d00eb04
 consortium:gate:Ready:
   orderers-ready: db80c740c64d463b
-  peers-Org1-ready: fe7c8a787c64f4da
-  peers-Org5-ready: 08039dd1794a0fc9
+  peers-Org1-ready: 0afdaa327b13e352
+  peers-Org5-ready: b70b99e3610506dc
 consortium:gate:Registry:
   images-registry-ready: 6a85ef0cac3bbaec
 consortium:gate:Service:
@@ -63,7 +63,7 @@ consortium:gate:Service:
   mycc-23664-mychannel-foo27.org5.example.com-ready: a1fc8b1b02dd9227
   mycc-23664-mychannel-peer0.org1.example.com-ready: d065d7f38e230810
 consortium:gate:SmokeTest:
-  mychannel-smoke: c2871d6bc6653357
+  mychannel-smoke: 98c4e59d41915b96
 consortium:images:Load:
   s1-load-images: 97910ca3584fdbd9
 consortium:images:Push:
@@ -78,15 +78,15 @@ consortium:server:HostsFile:
   s3-hosts: fb6f9e72dc7132a1
   s4-hosts: ef3d15a791a58d35
 docker:index/container:Container:
-  dev-bar.org5.example.com: edd212158f2ba3cd spec 50eb9d086be99a51
-  dev-foo27.org5.example.com: 7dc93c3bc782061b spec 1ce8b67999d78422
+  dev-bar.org5.example.com: 81b0311d4128ea78 spec 1019deb8fecd8212
+  dev-foo27.org5.example.com: 63538b4088b0b6b0 spec 8f8ecfcd0c54244a
   dev-mycc-23664-mychannel-bar.org5.example.com: c422ddaea6d4f9e4 spec 24cb23911b867b5a
   dev-mycc-23664-mychannel-foo27.org5.example.com: 8e1e17dcb115be3b spec d2ffdd514a18d367
   dev-mycc-23664-mychannel-peer0.org1.example.com: a8d1282c345a6d31 spec 1efc4ea07b756ead
   dev-orderer0.example.com: 275c28e50e7351e2 spec 254ac85d21b6a47f
   dev-orderer1.example.com: 1e3a51af928ae031 spec fd9d3196e1424655
   dev-orderer2.example.com: 37d4c44f793bd529 spec 13801ae8e46168eb
-  dev-peer0.org1.example.com: 8176a52e58ef25f0 spec bc6218d6f8d02d20
+  dev-peer0.org1.example.com: 9888db0c42186195 spec 5b28fe4985c089cb
   dev-registry: a3bf7acea3e3ff4e spec b9d8a181f90f7624
 docker:index/network:Network:
   dev-chaincode-on-s2: 64de3d4c8fdc52ff

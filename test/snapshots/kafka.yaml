@@ -21,26 +21,26 @@ command:local:Command:
   zookeeper2-quorum-check: dc4f97be14bb415f
   zookeeper3-quorum-check: fc9e2a63584caede
 consortium:fabric:AnchorPeers:
-  mychannel-anchors-Org1: a6dfba90107d699d
-  mychannel-anchors-Org5: 646886b137bd19d5
+  mychannel-anchors-Org1: 51e44991df33a48a
+  mychannel-anchors-Org5: f210ebe75299183c
 consortium:fabric:ChaincodeApproval:
-  mychannel-mycc-approve-Org1: 39df4c253d4c72ce
-  mychannel-mycc-approve-Org5: 97dadb207733bd2d
+  mychannel-mycc-approve-Org1: f3051b4de196c21b
+  mychannel-mycc-approve-Org5: 136e498728d7d409
 consortium:fabric:ChaincodeDefinition:
-  mychannel-mycc-commit: 5e5fa24cafdb5d0a
+  mychannel-mycc-commit: 07d394e5942c99a9
 consortium:fabric:ChaincodePackage:
-  mychannel-mycc-install-Org1: 8c4a27c900550ce3
-  mychannel-mycc-install-Org5: 9106cf3d46f37e26
+  mychannel-mycc-install-Org1: ca9059e6f79142fa
+  mychannel-mycc-install-Org5: dd8b1d98bf32d7cd
 consortium:fabric:ChaincodeRelease:
-  mychannel-mycc-release: bd5d2d0c6e6dce4c
+  mychannel-mycc-release: b718ddfc4d874b7f
 consortium:fabric:ChannelConfig:
   mychannel-config: 9dd1a43118b031cf
   system-channel-config: d829d9aa3e434b76
 consortium:fabric:ChannelCreation:
-  mychannel-channel: 90a1dba4c89f78ce
+  mychannel-channel: 2726ea336b2d18af
 consortium:fabric:ChannelMembership:
-  mychannel-join-Org1: 90960e73474dc7fe
-  mychannel-join-Org5: 190031e05e23d6d2
+  mychannel-join-Org1: 7bb3af436b16eb60
+  mychannel-join-Org5: fc5039742108506a
 consortium:fabric:GenesisHash:
   mychannel-genesis-hash: 307fb01900f11950
   system-channel-genesis-hash: 0db4e9114b458e31
@@ -54,8 +54,8 @@ consortium:fabric:ManagedSettings:
 consortium:gate:Healthy:
   kafka-healthy: 7495ca8cf5b7b042
   orderers-healthy: aeebbb9da035dca0
-  peers-Org1-healthy: 8700560a07ff16af
-  peers-Org5-healthy: 0805e2c5591642ca
+  peers-Org1-healthy: 691cab6b54e6471a
+  peers-Org5-healthy: 667bbb2d23c7d83f
   zookeeper-healthy: a20d309236536eff
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: 2b5a17e54f5b573b
@@ -72,12 +72,12 @@ consortium:gate:InSync:
   zookeeper2-in-sync: 622d611c44884bee
   zookeeper3-in-sync: 2a681581ceb5e16e
 consortium:gate:Preflight:
-  preflight: 377291769d54cdae
+  preflight: 9fcf7af6c218607f
 consortium:gate:Ready:
   kafka-ready: 1402bbddeaf0712a
   orderers-ready: 55dca6d522c9b2de
-  peers-Org1-ready: d723a1a4b734fb07
-  peers-Org5-ready: 54924dcded17180b
+  peers-Org1-ready: a8284b76f6e30ece
+  peers-Org5-ready: a1f11ff294bdd7bb
   zookeeper-ready: 2b80eb7c1b63a7c4
 consortium:gate:Registry:
   images-registry-ready: 43395c14326b600b
@@ -86,7 +86,7 @@ consortium:gate:Service:
   mycc-23664-mychannel-foo27.org5.example.com-ready: 9d560ea89de7ef66
   mycc-23664-mychannel-peer0.org1.example.com-ready: 90c5e6b1f0324437
 consortium:gate:SmokeTest:
-  mychannel-smoke: 1701645cc3b492e3
+  mychannel-smoke: 8820db585123cfaa
 consortium:images:Load:
   b1-load-images: 3b0074f671b388ab
 consortium:images:Push:
@@ -96,8 +96,8 @@ consortium:index:PublishedRevision:
 consortium:index:Revision:
   revision: 14f1294acff7a3ce
 docker:index/container:Container:
-  kafka-bar.org5.example.com: 06570c2328386041 spec 894a9c6072430f00
-  kafka-foo27.org5.example.com: 5fe4e50abec05675 spec d23697c16e6373e7
+  kafka-bar.org5.example.com: 623c6745047293a8 spec 198cdc94ab3baa3e
+  kafka-foo27.org5.example.com: bd05bd0676f24ebb spec 91e174344a61735f
   kafka-kafka1: 1686f347712dc208 spec 8181e5a6b25a9685
   kafka-kafka2: 8cb7c9fc19d6db07 spec 57c73665c9619ee7
   kafka-kafka3: 3e258f8c038ecafd spec dd7c5047e4233caa
@@ -108,7 +108,7 @@ docker:index/container:Container:
   kafka-orderer0.example.com: ac753690388f4de5 spec f5031561a28de986
   kafka-orderer1.example.com: 6ff7a55ab5429446 spec a420502f104e209c
   kafka-orderer2.example.com: 0758352f4e91f297 spec c91e59bea04a4a7c
-  kafka-peer0.org1.example.com: f4d9d3ed948d1483 spec 7573669567c7c461
+  kafka-peer0.org1.example.com: 7e2b8b145a989254 spec 889b310fc1abe07f
   kafka-registry: c63c02b51afed428 spec 9c66c1b50ddbb18e
   kafka-zookeeper1: dc7e2ce1e7daffc3 spec a29cfea3305f7321
   kafka-zookeeper2: 74e6c83a05a39916 spec 457798d61bc74e3c

@@ -10,23 +10,23 @@ command:local:Command:
   peer0.org1.example.com-quorum-check: 3d1b9a00aff26525
   records-check: 13e3f5146c226c5a
 consortium:fabric:AnchorPeers:
-  mychannel-anchors-Org1: 32e3ab53fcdb29b1
-  mychannel-anchors-Org5: e1b046cf8d13bfe3
+  mychannel-anchors-Org1: d6db776ea740d4a7
+  mychannel-anchors-Org5: 188809baa7e0d651
 consortium:fabric:ChaincodeApproval:
-  mychannel-mycc-approve-Org1: e7ffa773d67c6ac7
-  mychannel-mycc-approve-Org5: 7fe29be7bd482e4d
+  mychannel-mycc-approve-Org1: 1b41a96c23f74a7d
+  mychannel-mycc-approve-Org5: d3d63ee6e11e9fec
 consortium:fabric:ChaincodeDefinition:
-  mychannel-mycc-commit: 35ac6f118e6d11fc
+  mychannel-mycc-commit: 724ff2c3cfcbeb56
 consortium:fabric:ChaincodePackage:
-  mychannel-mycc-install-Org1: 6dd594efaa711306
-  mychannel-mycc-install-Org5: 1b66e21bcba8ef3f
+  mychannel-mycc-install-Org1: 51a311f470cbbb48
+  mychannel-mycc-install-Org5: e1f6978a748f1df7
 consortium:fabric:ChaincodeRelease:
-  mychannel-mycc-release: 7bc56e1f977b716d
+  mychannel-mycc-release: fdc72bf042e68ef2
 consortium:fabric:ChannelConfig:
   mychannel-config: e01bf39b3ac0c91e
 consortium:fabric:ChannelMembership:
-  mychannel-join-Org1: d83de4d09b8f2863
-  mychannel-join-Org5: d10539af1a840ab1
+  mychannel-join-Org1: f29b664a1e0fea89
+  mychannel-join-Org5: 77cf80a9c3248706
 consortium:fabric:GenesisBlock:
   mychannel-genesis: b607b867225cdb54
 consortium:fabric:GenesisHash:
@@ -36,11 +36,11 @@ consortium:fabric:GenesisRecord:
 consortium:fabric:ManagedSettings:
   mychannel-managed: a7197eb2cb11f0bc
 consortium:gate:ClusterPreflight:
-  preflight: 6327bcdee7636f8c
+  preflight: 8e7cbcb60629741b
 consortium:gate:Healthy:
   orderers-healthy: 2ec4645cd3979a0f
-  peers-Org1-healthy: 800e160014f053bb
-  peers-Org5-healthy: f0a2198e6617d1ba
+  peers-Org1-healthy: f9bf1f7b66d420cd
+  peers-Org5-healthy: d36a83a65e8fade3
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: d04d949cc1cc8155
   foo27.org5.example.com-in-sync: d9961239015e7eaf
@@ -50,38 +50,38 @@ consortium:gate:InSync:
   peer0.org1.example.com-in-sync: 6318b97854921e4a
 consortium:gate:Ready:
   orderers-ready: 37408baae0d15ca2
-  peers-Org1-ready: ca6756cb8f90695d
-  peers-Org5-ready: 051268bdb60e7a5f
+  peers-Org1-ready: 7fc607bb19065a1d
+  peers-Org5-ready: 0a08a139f33a5893
 consortium:gate:Service:
   exporter-ready: b9b066f36ce2e718
   mycc-23664-mychannel-bar.org5.example.com-ready: 801692eb373be2c7
   mycc-23664-mychannel-foo27.org5.example.com-ready: 82fa85ecf7030f99
   mycc-23664-mychannel-peer0.org1.example.com-ready: 40af5f536f06f712
 consortium:gate:SmokeTest:
-  mychannel-smoke: d8daad3c974df93a
+  mychannel-smoke: bd967bc11db1cb40
 consortium:index:PublishedRevision:
   revision-publish: 5b8ac2c4300f06b4
 consortium:index:Revision:
   revision: 57dc1e3c74dc0455
 consortium:kubernetes:PodRevision:
-  bar.org5.example.com-pod: 0d7b5a791828d12c
-  foo27.org5.example.com-pod: 8d0c0213a17f64f4
+  bar.org5.example.com-pod: d32b98655b24e6cd
+  foo27.org5.example.com-pod: bb46f87716e1b962
   orderer0.example.com-pod: 8a7654e314d017af
   orderer1.example.com-pod: a109f1f51487b031
   orderer2.example.com-pod: f141106451f53f84
-  peer0.org1.example.com-pod: b1582fcf9495888f
+  peer0.org1.example.com-pod: 7cad9be2af278e62
 kubernetes:apps/v1:Deployment:
   bar-org5-example-com-23664: 41d40a01b00324df
   exporter: b02082ec890c11b3
   foo27-org5-example-com-23664: ff6cd91145ed0f8a
   peer0-org1-example-com-23664: c5c106a3669857a8
 kubernetes:apps/v1:StatefulSet:
-  bar-org5-example-com: 37edcdd1ed6ee37d
-  foo27-org5-example-com: 1e6f1dd137071b93
+  bar-org5-example-com: 9b8cc00d70d64bb5
+  foo27-org5-example-com: 315125b63b631509
   orderer0-example-com: 354745c0a32b1bbb
   orderer1-example-com: 043433280f613eba
   orderer2-example-com: 1266051cfaa70581
-  peer0-org1-example-com: 268022d0e375cbaa
+  peer0-org1-example-com: 800442b9fd03d7ef
 kubernetes:core/v1:Namespace:
   namespace: 7ae5ffa44d1ba857
 kubernetes:core/v1:PersistentVolumeClaim:
@@ -146,13 +146,13 @@ pulumi:index:Stash:
 pulumi:providers:kubernetes:
   cluster: e550a6fbf3181d95
 random:index/randomId:RandomId:
-  bar-org5-example-com-revision: beec9afee9a69139
+  bar-org5-example-com-revision: 901fe357a136caeb
   fabric-id: f81e1c90af57c961
-  foo27-org5-example-com-revision: bd33166f6e342354
+  foo27-org5-example-com-revision: 2e0841055597a23a
   orderer0-example-com-revision: 8d0ccecca3f8fca6
   orderer1-example-com-revision: dcaf712226c8e590
   orderer2-example-com-revision: 86da9b2cde6dd089
-  peer0-org1-example-com-revision: 40bda2be0bc5ff93
+  peer0-org1-example-com-revision: ee4f30ee9ac2cbe4
 tls:index/certRequest:CertRequest:
   Admin@example.com-request: 465e57a9dce86f2b
   Admin@org1.example.com-request: b8a1799997eab104

@@ -30,26 +30,26 @@ command:local:Command:
   zookeeper2-quorum-check: 200530b1fde43b81
   zookeeper3-quorum-check: 2370b1af1b9af8e1
 consortium:fabric:AnchorPeers:
-  mychannel-anchors-Org1: c9f3de3b1a96613a
-  mychannel-anchors-Org5: dde15ecb21fe7ab5
+  mychannel-anchors-Org1: 3b96778b5a8f619a
+  mychannel-anchors-Org5: 0cad4aaeca2da965
 consortium:fabric:ChaincodeApproval:
-  mychannel-mycc-approve-Org1: f801e46d720e5f40
-  mychannel-mycc-approve-Org5: aab33c1fac55d340
+  mychannel-mycc-approve-Org1: fc037d26313fa287
+  mychannel-mycc-approve-Org5: 513e9495a5309ce7
 consortium:fabric:ChaincodeDefinition:
-  mychannel-mycc-commit: 2e61e1aed4ee0685
+  mychannel-mycc-commit: 84c386bd296f4a7e
 consortium:fabric:ChaincodePackage:
-  mychannel-mycc-install-Org1: edbbbdb765040f2a
-  mychannel-mycc-install-Org5: 2bc9353643d2931d
+  mychannel-mycc-install-Org1: fd17c15748bde588
+  mychannel-mycc-install-Org5: 6f3c9710bfb5ec60
 consortium:fabric:ChaincodeRelease:
-  mychannel-mycc-release: 9004cebcb413412c
+  mychannel-mycc-release: 8e97c80f3c37bb66
 consortium:fabric:ChannelConfig:
   mychannel-config: e1641f49cbc1f196
   system-channel-config: 656cc9f1e5323e40
 consortium:fabric:ChannelCreation:
-  mychannel-channel: cc7feb9ff022f9f0
+  mychannel-channel: 0f3b0eaedc65c808
 consortium:fabric:ChannelMembership:
-  mychannel-join-Org1: 9ec1b4a739b56e9c
-  mychannel-join-Org5: 0d0f98b5dc6b55d4
+  mychannel-join-Org1: fea60b8b031f98b8
+  mychannel-join-Org5: f72853d40bed4397
 consortium:fabric:GenesisHash:
   mychannel-genesis-hash: 754f4546ce36ecef
   system-channel-genesis-hash: b0db8172a1924da7
@@ -63,8 +63,8 @@ consortium:fabric:ManagedSettings:
 consortium:gate:Healthy:
   kafka-healthy: 2ceddf9a5d630608
   orderers-healthy: a2e05c4dd14e5342
-  peers-Org1-healthy: d3cb85e7e8085234
-  peers-Org5-healthy: 196774429978a9ce
+  peers-Org1-healthy: 396de7489f3e4cf6
+  peers-Org5-healthy: 60d414c411cdb96b
   zookeeper-healthy: 04d65f9df4444cab
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: 7c654a23834baa68
@@ -81,12 +81,12 @@ consortium:gate:InSync:
   zookeeper2-in-sync: 148332c5ddaa590d
   zookeeper3-in-sync: 844e85ee90e3e7b9
 consortium:gate:Preflight:
-  preflight: 78d43964ae3bec25
+  preflight: 8925802ee2d3d540
 consortium:gate:Ready:
   kafka-ready: 07b0fdba70ee7d6e
   orderers-ready: d687fccd2ea94070
-  peers-Org1-ready: dabcfce6a22b8ca9
-  peers-Org5-ready: ba429034961b6fca
+  peers-Org1-ready: af1c163a485bc0eb
+  peers-Org5-ready: d23114f4b5850ded
   zookeeper-ready: 064d477060d11310
 consortium:gate:Registry:
   images-registry-ready: 491bcb5c3088a686
@@ -95,7 +95,7 @@ consortium:gate:Service:
   mycc-23664-mychannel-foo27.org5.example.com-ready: 3333f69d4d85b966
   mycc-23664-mychannel-peer0.org1.example.com-ready: 9473e57e7ca9043a
 consortium:gate:SmokeTest:
-  mychannel-smoke: 2d2c8e4cd9811b09
+  mychannel-smoke: 33f6594bc16a3f1a
 consortium:images:Load:
   o1-load-images: a5f772f79f5ebf77
 consortium:images:Push:
@@ -105,8 +105,8 @@ consortium:index:PublishedRevision:
 consortium:index:Revision:
   revision: 879c789858352df1
 docker:index/container:Container:
-  lab13-bar.org5.example.com: 9a86966f3e6b65f4 spec cb1d8729bd9c7ffa
-  lab13-foo27.org5.example.com: 70669d71b3e0ab9f spec 4c372193de7c3d40
+  lab13-bar.org5.example.com: 1113faaf3c9f5dd4 spec 511393622d1fd94a
+  lab13-foo27.org5.example.com: 25fddb32c190309a spec ed5960914bb92cd5
   lab13-kafka1: 5e7bed27c41eeed7 spec 26d83e72ec81acec
   lab13-kafka2: 07a1de83960f4cd9 spec b772ede7935bba5c
   lab13-kafka3: 4f5fd3c5f2d0094b spec eac3b3d195f66d53
@@ -117,7 +117,7 @@ docker:index/container:Container:
   lab13-orderer0.example.com: 0894b857802f7181 spec ed99c3ca60dd0ed0
   lab13-orderer1.example.com: 7b9d774b4b5af878 spec 2514261c9d3e939c
   lab13-orderer2.example.com: 3129378a2066b53a spec 2d19677374e34800
-  lab13-peer0.org1.example.com: ebc374ec4c704a08 spec f362402d443e159d
+  lab13-peer0.org1.example.com: 129eeb19cc9d422c spec b3e47d2140de5d9d
   lab13-registry: 2926da7b89259407 spec caeb5f15b73db7fa
   lab13-zookeeper1: 953e3560d6822041 spec e058ab880b857063
   lab13-zookeeper2: 279ad294c641d7f7 spec c0d756a6ec1938d9

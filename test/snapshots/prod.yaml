@@ -28,26 +28,26 @@ command:local:Command:
   zookeeper2-quorum-check: a01009380cd05932
   zookeeper3-quorum-check: fe1a719370caca36
 consortium:fabric:AnchorPeers:
-  mychannel-anchors-Org1: eac47b2be5f340fe
-  mychannel-anchors-Org5: 00378f4e4241a1d7
+  mychannel-anchors-Org1: 9a1b74399d5866f2
+  mychannel-anchors-Org5: 4cf15a06b8678cea
 consortium:fabric:ChaincodeApproval:
-  mychannel-mycc-approve-Org1: ec4d38615c6e2778
-  mychannel-mycc-approve-Org5: f8fed472be371793
+  mychannel-mycc-approve-Org1: b10a48e2af1d6bac
+  mychannel-mycc-approve-Org5: 7fdbfd9430f0054a
 consortium:fabric:ChaincodeDefinition:
-  mychannel-mycc-commit: b3b87fdd0aa1cdf7
+  mychannel-mycc-commit: 7679dd57bb242579
 consortium:fabric:ChaincodePackage:
-  mychannel-mycc-install-Org1: 564e38f7f66a5912
-  mychannel-mycc-install-Org5: 671375a3d0a92075
+  mychannel-mycc-install-Org1: 17bd950f3d26f4be
+  mychannel-mycc-install-Org5: 6bc11cb903ce4c05
 consortium:fabric:ChaincodeRelease:
-  mychannel-mycc-release: 013044c0420e43c6
+  mychannel-mycc-release: 82eb12cc64b4a5dc
 consortium:fabric:ChannelConfig:
   mychannel-config: 7e8f41608939a828
   system-channel-config: d42b95b69880457d
 consortium:fabric:ChannelCreation:
-  mychannel-channel: 288c86009c6576c7
+  mychannel-channel: da58985852d9bc03
 consortium:fabric:ChannelMembership:
-  mychannel-join-Org1: 5a80ad58aeaca0a6
-  mychannel-join-Org5: 2c0a21c3fe34a829
+  mychannel-join-Org1: 8f645e175c3c5db0
+  mychannel-join-Org5: bce4cf1cd509c665
 consortium:fabric:GenesisHash:
   mychannel-genesis-hash: f41c1e1c37fbcc58
   system-channel-genesis-hash: 7137c2ba41541332
@@ -61,8 +61,8 @@ consortium:fabric:ManagedSettings:
 consortium:gate:Healthy:
   kafka-healthy: 0e2a81c559022fa0
   orderers-healthy: 1b089dbc198ff147
-  peers-Org1-healthy: 1cc3f0a9412f74ae
-  peers-Org5-healthy: 546eb36d6faad6f3
+  peers-Org1-healthy: 8641c5ba7b0571c6
+  peers-Org5-healthy: ccfa4defcfb2a2b7
   zookeeper-healthy: bb790f7c08389771
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: 6a9e36bb4d1fe373
@@ -79,19 +79,19 @@ consortium:gate:InSync:
   zookeeper2-in-sync: 05903ab80e18bc8e
   zookeeper3-in-sync: fed90a8e2316a1d6
 consortium:gate:Preflight:
-  preflight: 15dab523e805f0e1
+  preflight: 625cc97d09e6fb7d
 consortium:gate:Ready:
   kafka-ready: 45adef91cfb0ffec
   orderers-ready: d7fbce9a870eef88
-  peers-Org1-ready: 16ec987b3bb10445
-  peers-Org5-ready: 2c7a6b9e796d7168
+  peers-Org1-ready: 726d6eb0fa1de030
+  peers-Org5-ready: 0b25d6df30d19677
   zookeeper-ready: 851b30523e3fecbe
 consortium:gate:Service:
   mycc-29140-mychannel-bar.org5.example.com-ready: 53deedd2ccbe7c2f
   mycc-29140-mychannel-foo27.org5.example.com-ready: 3faf067bd3b42453
   mycc-29140-mychannel-peer0.org1.example.com-ready: b1352f0844f8e359
 consortium:gate:SmokeTest:
-  mychannel-smoke: 6744e3066768e807
+  mychannel-smoke: 5d542f42ac068da9
 consortium:images:Load:
   p1-load-images: d8b634c62588987c
   p2-load-images: 4fd40ea1687eea12
@@ -101,8 +101,8 @@ consortium:index:PublishedRevision:
 consortium:index:Revision:
   revision: ef6803d8d7f293ac
 docker:index/container:Container:
-  prod-bar.org5.example.com: 83cb93219af87701 spec 20b3523a45c594a5
-  prod-foo27.org5.example.com: 4f2b6f6360ccb8ba spec fc6c9bf3203a59c5
+  prod-bar.org5.example.com: b3a7885509e3f1b8 spec 973567ee920c6f11
+  prod-foo27.org5.example.com: d231f0f60930bfb6 spec c68b9bcd25e7754e
   prod-kafka1: 365ab3a20bc2d55b spec a9e05dfdb58f61e5
   prod-kafka2: 145510806a63843a spec b26ff997c4dc0347
   prod-kafka3: 3d11bdd05e2ce66b spec 8ae13f3110155de0
@@ -113,7 +113,7 @@ docker:index/container:Container:
   prod-orderer0.example.com: f1a5f3350fecb886 spec 3eb2fe78bf800266
   prod-orderer1.example.com: 1a4dbf77b0c33712 spec 70eef32866926bf8
   prod-orderer2.example.com: abfe7af1a9a08516 spec aebd42dc62361b0f
-  prod-peer0.org1.example.com: fc0bfcedbb630225 spec 33f2f184c5ddbc0b
+  prod-peer0.org1.example.com: a853f89706492da1 spec a92c40e52f2d5f7b
   prod-zookeeper1: 2785bae4ca26fec6 spec b2931b39a21c9838
   prod-zookeeper2: a02f0fef3c114265 spec 64fa91115ccb5d32
   prod-zookeeper3: ed13de238173ffd2 spec 006273f755d7ae3b

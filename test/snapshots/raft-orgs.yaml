@@ -14,23 +14,23 @@ command:local:Command:
   s3-prepare: 59b41e27a0fd6f80
   s4-prepare: 529263ad1591e37e
 consortium:fabric:AnchorPeers:
-  mychannel-anchors-Org1: 285a7e1173c9fcc9
-  mychannel-anchors-Org5: 2e8f232b05b2c07e
+  mychannel-anchors-Org1: d72489ce6ba25cb9
+  mychannel-anchors-Org5: 27714047ac0204d1
 consortium:fabric:ChaincodeApproval:
-  mychannel-mycc-approve-Org1: 495272a438cbdb7f
-  mychannel-mycc-approve-Org5: 4a1fc953e4591480
+  mychannel-mycc-approve-Org1: b63d9511c290f877
+  mychannel-mycc-approve-Org5: ec15dcc5e538130f
 consortium:fabric:ChaincodeDefinition:
-  mychannel-mycc-commit: 186ac6380137fe23
+  mychannel-mycc-commit: b0fb5763b9904a01
 consortium:fabric:ChaincodePackage:
-  mychannel-mycc-install-Org1: 442b0987626f6c5d
-  mychannel-mycc-install-Org5: 0aa2d71fc953a372
+  mychannel-mycc-install-Org1: dec31dccf1519582
+  mychannel-mycc-install-Org5: a3bf7364801f8385
 consortium:fabric:ChaincodeRelease:
-  mychannel-mycc-release: 504a3a3cd245ad46
+  mychannel-mycc-release: 6954bd894f1122f7
 consortium:fabric:ChannelConfig:
   mychannel-config: 0192b45d57292dbf
 consortium:fabric:ChannelMembership:
-  mychannel-join-Org1: a741689b93459430
-  mychannel-join-Org5: dc02af86cda730e4
+  mychannel-join-Org1: cc64c87f25358ef9
+  mychannel-join-Org5: b57358804fc382e0
 consortium:fabric:GenesisBlock:
   mychannel-genesis: 75dd1e2bbaf8d92b
 consortium:fabric:GenesisHash:
@@ -41,8 +41,8 @@ consortium:fabric:ManagedSettings:
   mychannel-managed: 231ee4ba80b4ebb7
 consortium:gate:Healthy:
   orderers-healthy: fc69e65732939ce3
-  peers-Org1-healthy: fe44f7b8024c4be8
-  peers-Org5-healthy: 076149c2780f94c6
+  peers-Org1-healthy: 4fa452f40dc49b56
+  peers-Org5-healthy: 1d133a537948d474
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: 77c1e3950a200662
   foo27.org5.example.com-in-sync: ed87cda3f038742e
@@ -51,11 +51,11 @@ consortium:gate:InSync:
   orderer1.example.com-in-sync: 500af7dad54f7a28
   peer0.org1.example.com-in-sync: 0298d7504dba449a
 consortium:gate:Preflight:
-  preflight: f6829568dda7f236
+  preflight: e49c9f49eac81868
 consortium:gate:Ready:
   orderers-ready: bae67a413392bfc2
-  peers-Org1-ready: ab898654085dfbb5
-  peers-Org5-ready: ee70c87c1128d845
+  peers-Org1-ready: a189a98d6c7d6ffd
+  peers-Org5-ready: 2f3546add48b790a
 consortium:gate:Registry:
   images-registry-ready: 246b73195ecbd004
 consortium:gate:Service:
@@ -63,7 +63,7 @@ consortium:gate:Service:
   mycc-23664-mychannel-foo27.org5.example.com-ready: 230207fc158f134c
   mycc-23664-mychannel-peer0.org1.example.com-ready: 74dc21f14b3d2896
 consortium:gate:SmokeTest:
-  mychannel-smoke: 96c01b29b488fab2
+  mychannel-smoke: 6d22f876050a0d8d
 consortium:images:Load:
   s4-load-images: 11f1ad5beb9706f7
 consortium:images:Push:
@@ -73,15 +73,15 @@ consortium:index:PublishedRevision:
 consortium:index:Revision:
   revision: 50a971d3d5b3478c
 docker:index/container:Container:
-  raft-orgs-bar.org5.example.com: ff6d8a0679c0eaf7 spec 678c8a38e10d5b71
-  raft-orgs-foo27.org5.example.com: ff8f871249aeb537 spec b38b30ce1fe09bda
+  raft-orgs-bar.org5.example.com: 14a64d76f1a4f276 spec 9348f1c74c86d50b
+  raft-orgs-foo27.org5.example.com: 85df98d1f21c1ecf spec 33b441f359e2710d
   raft-orgs-mycc-23664-mychannel-bar.org5.example.com: aae7464ae3a4f8ae spec 4b716f4d5de4e55b
   raft-orgs-mycc-23664-mychannel-foo27.org5.example.com: c2893aca6cb01bbe spec b9ee9076b537b5ee
   raft-orgs-mycc-23664-mychannel-peer0.org1.example.com: 8864d1b02b56ec6b spec bd0795b22afaf151
   raft-orgs-orderer0.example.com: 8676122b720fa73c spec 5c9d6e51cfdd14a2
   raft-orgs-orderer0.org1.example.com: 8550d40191a3d55f spec e44e8ccc901abbd3
   raft-orgs-orderer1.example.com: 5a505d8858d5759f spec 43948c933d514574
-  raft-orgs-peer0.org1.example.com: 4001031577ee9df1 spec 7405aa678c0e1631
+  raft-orgs-peer0.org1.example.com: 2f01ab3289345480 spec e21f80921b4e8a78
   raft-orgs-registry: beb76c172177d668 spec 87ef9df8ef6ad143
 docker:index/network:Network:
   raft-orgs-chaincode-on-s1: 7395b9f133dad976

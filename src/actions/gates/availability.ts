@@ -78,7 +78,7 @@ export async function observeOutages(
   return outagesOfStopping(watched.channels, stopping, { ...observed, ...paths, faults });
 }
 
-/** Long enough for a container that the same update creates, and for gossip to reconnect, which it tries every 25 s. */
+/** Long enough for a container that the same update creates, and for gossip to reconnect, which takes up to 25 s. */
 const repairSeconds = 45;
 
 /**

@@ -109,7 +109,7 @@ function listingOf(at: Pick<Listing, "observer" | "channel" | "mspId">, listed: 
   }
 }
 
-/** Gossip reconnects to a peer every 25 s (peer.gossip.reconnectInterval). A required listing gets four attempts. */
+/** Gossip reconnects to a peer every 25 s, unless it has the stack's interval. A required listing gets four attempts. */
 const waitSeconds = { optional: 35, required: 110 };
 
 /**

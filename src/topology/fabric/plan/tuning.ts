@@ -38,6 +38,10 @@ function peerTuning({ ordering, channels }: FabricContext["fabric"]): Variables 
     // after a change, whereas it requests in every channel all the time. Neither is a timeout, so distance does not matter.
     CORE_PEER_GOSSIP_PUBLISHSTATEINFOINTERVAL: "1s",
     CORE_PEER_GOSSIP_REQUESTSTATEINFOINTERVAL: "2s",
+    // A starting peer dials the anchor peers while it still loads their CAs (core/peer/peer.go, createChannel). If that
+    // fails, Fabric waits 25 s for its next attempt. The attempts last as long as its 120, which is almost an hour.
+    CORE_PEER_GOSSIP_RECONNECTINTERVAL: "2s",
+    CORE_PEER_GOSSIP_MAXCONNECTIONATTEMPTS: "700",
     // Another owner's orderers accept one ping a minute, unless that owner has changed it.
     ...(isInvited ? {} : ordererPings),
   };
