@@ -5,7 +5,7 @@
 #   nth      Which one, if several begin like this.
 #   instead  What a deleted call returns. Default: a resolved promise. A deleted condition is false.
 #   test     The test file.
-#   title    A regular expression that matches the failing test's title, including its `describe` blocks.
+#   title    A regular expression that matches the failing test's name: `DESCRIBE > TITLE`.
 
 src/operations/runner.ts:
   - call: if (confirmed.refused.length
@@ -77,7 +77,7 @@ src/operations/stack/current-state.ts:
   - call: requireCurrentState(
     nth: 2
     test: test/operations/restore.test.ts
-    title: in place changes nothing if the state is stale
+    title: in place > changes nothing if the state is stale
   - call: requireCurrent(
     test: test/operations/backup.test.ts
     title: the state is stale
@@ -163,7 +163,7 @@ src/operations/power/restart.ts:
   - call: planRestart(
     instead: '{ order: [], warnings: [], refused: [] }'
     test: test/operations/unfit-members.test.ts
-    title: service restart does not count
+    title: service restart refuses a node
   - call: restartObstacles(
     instead: '[]'
     test: test/operations/bad-day.test.ts
@@ -190,7 +190,7 @@ src/operations/power/rolling-restart.ts:
   - call: outagesOfStopping(
     instead: '[]'
     test: test/operations/restart.test.ts
-    title: the chaincode of another hangs
+    title: restart a.a.io is refused until
   - call: operationsOf(context.plan).requireDurableVolumes(
     test: test/operations/unsafe.test.ts
     title: restart is refused if a volume
@@ -279,7 +279,7 @@ src/operations/backup/plan.ts:
   - call: unableToRestart(
     instead: '[]'
     test: test/operations/unfit-members.test.ts
-    title: leaves the only orderer running
+    title: leaves the ordering service on Kafka running
 
 src/operations/backup/ledgers.ts:
   - call: waitForHeights(
@@ -293,9 +293,6 @@ src/operations/backup/ledgers.ts:
     title: raft.* lacks a block of .?trade
 
 src/operations/backup/save-volumes.ts:
-  - call: job.probe(
-    test: test/operations/backup.test.ts
-    title: cannot reach the repository
   - call: checkOwnData(
     instead: '{}'
     test: test/operations/backup.test.ts
@@ -343,10 +340,10 @@ src/operations/backup/restore.ts:
     nth: 1
     instead: '[]'
     test: test/operations/restore.test.ts
-    title: new servers changes nothing if a server has data
+    title: new servers > changes nothing if a server has data
   - call: refuseStaleComparison(
     test: test/operations/restore.test.ts
-    title: in place changes nothing if the state is stale
+    title: in place > changes nothing if the state is stale
   - call: lostRevocations(
     instead: '[]'
     test: test/operations/restore.test.ts
@@ -359,7 +356,7 @@ src/operations/backup/restore.ts:
     nth: 2
     instead: '[]'
     test: test/operations/restore.test.ts
-    title: in place changes nothing if a former server has data
+    title: in place > changes nothing if a former server has data
   - call: networkRefusals(restore, restore.earlier)
     instead: '[]'
     test: test/operations/bad-day.test.ts
@@ -377,7 +374,7 @@ src/operations/backup/restore-network.ts:
     nth: 1
     instead: '[]'
     test: test/operations/restore.test.ts
-    title: new servers changes nothing if a repository is damaged
+    title: new servers > changes nothing if a repository is damaged
   - call: backupRefusals(
     nth: 2
     instead: '[]'
@@ -386,14 +383,14 @@ src/operations/backup/restore-network.ts:
   - call: hooks.partners.restoreRefusals?.(
     instead: '[]'
     test: test/operations/restore.test.ts
-    title: new servers changes nothing if other owners
+    title: new servers > changes nothing if other owners
   - call: requireMachinesToRecover(
     test: test/operations/unsafe.test.ts
     title: discard-data is refused if the machine
   - call: hooks.backup.undoneByRestore?.(
     instead: '[]'
     test: test/operations/restore.test.ts
-    title: new servers changes nothing if it would undo
+    title: new servers > changes nothing if it would undo
   - call: startRefusals(
     instead: '[]'
     test: test/operations/restore-settings.test.ts
@@ -401,7 +398,7 @@ src/operations/backup/restore-network.ts:
   - call: pendingChanges(
     instead: '[]'
     test: test/operations/restore.test.ts
-    title: new servers changes nothing if the stack file
+    title: new servers > changes nothing if the stack file
   - call: sourceRefusals(
     instead: '[]'
     test: test/operations/unsafe.test.ts
@@ -409,7 +406,7 @@ src/operations/backup/restore-network.ts:
   - call: restoreRefusals(
     instead: '[]'
     test: test/operations/restore.test.ts
-    title: new servers changes nothing if a server has data
+    title: new servers > changes nothing if a server has data
   - call: gapRefusals(
     instead: '[]'
     test: test/operations/bad-day.test.ts
@@ -484,14 +481,14 @@ src/operations/backup/restore-service.ts:
     title: peer0 is refused if the machine
   - call: readCurrentState(
     test: test/operations/restore.test.ts
-    title: one service changes nothing if the state is stale
+    title: one service > changes nothing if the state is stale
   - call: if (earlier &&
     test: test/operations/restore.test.ts
     title: excludes other restores
   - call: hooks.partners.restoreRefusals?.(
     instead: '[]'
     test: test/operations/restore.test.ts
-    title: one service changes nothing if other owners
+    title: one service > changes nothing if other owners
   - call: newerBackupRefusals(
     instead: '[]'
     test: test/operations/ledgers.test.ts
@@ -499,7 +496,7 @@ src/operations/backup/restore-service.ts:
   - call: backupRefusals(
     instead: '[]'
     test: test/operations/restore.test.ts
-    title: one service changes nothing if a repository is damaged
+    title: one service > changes nothing if a repository is damaged
   - call: stackToRepair(
     instead: stackRef
     test: test/operations/restore.test.ts
@@ -511,7 +508,7 @@ src/operations/backup/restore-service.ts:
   - call: pendingChanges(
     instead: '[]'
     test: test/operations/restore.test.ts
-    title: one service changes nothing if the stack file
+    title: one service > changes nothing if the stack file
   - call: if (extra.length
     test: test/operations/ledgers.test.ts
     title: not seeded if .?its backup has
@@ -538,19 +535,19 @@ src/operations/backup/restore-volumes.ts:
     title: a later release has created the backup
   - call: if (network !== own)
     test: test/operations/restore.test.ts
-    title: new servers changes nothing if the state has another
+    title: new servers > changes nothing if the state has another
   - call: missingSnapshots(
     instead: '[]'
     test: test/operations/restore.test.ts
-    title: new servers changes nothing if a snapshot is missing
+    title: new servers > changes nothing if a snapshot is missing
   - call: checkRepositories(
     instead: '[]'
     test: test/operations/restore.test.ts
-    title: new servers changes nothing if a repository is damaged
+    title: new servers > changes nothing if a repository is damaged
   - call: missingBlocks(
     instead: '[]'
     test: test/operations/restore.test.ts
-    title: new servers changes nothing if a snapshot lacks
+    title: new servers > changes nothing if a snapshot lacks
   - call: lackingSpace(
     instead: '[]'
     test: test/operations/restore.test.ts
@@ -708,7 +705,7 @@ src/operations/fabric/delete-channel.ts:
   - call: lastCopyRefusal(
     instead: '[]'
     test: src/operations/refusals.test.ts
-    title: 'channel delete is refused: .?last copy'
+    title: 'channel delete > is refused: .?last copy'
   - call: startGuards(
     instead: '[]'
     test: test/operations/unsafe.test.ts
@@ -772,7 +769,7 @@ src/operations/fabric/recovery/run.ts:
   - call: partnerHeightRefusals(
     instead: '[]'
     test: src/operations/refusals.test.ts
-    title: 'recover quorum is refused: .?forks'
+    title: 'recover quorum > is refused: .?forks'
   - call: stackToRepair(
     instead: stackRef
     test: test/operations/unsafe.test.ts
@@ -892,3 +889,158 @@ src/operations/fabric/start-guard.ts:
     nth: 2
     test: test/operations/unsafe.test.ts
     title: stops the orderers again
+
+components/previous-state.ts:
+  - call: requireFormat(
+    test: test/resources/unsafe.test.ts
+    title: a later release has written
+
+components/stack.ts:
+  - call: refuseUnfinishedDestroy(
+    test: test/resources/unsafe.test.ts
+    title: a destroy is unfinished
+  - call: obeyJournal(
+    instead: undefined
+    test: test/resources/unsafe.test.ts
+    title: a restore is unfinished
+  - call: refuseOldOpenSsh(
+    test: test/resources/unsafe.test.ts
+    title: cannot pin host keys
+  - call: checkBeforeChanges(
+    test: test/resources/unsafe.test.ts
+    title: the state is stale
+  - call: if (leased
+    test: test/resources/unsafe.test.ts
+    title: another operator holds the lease
+  - call: throwOnErrors(stack, reconciled.findings)
+    test: test/resources/unsafe.test.ts
+    title: downgrade the orderers
+  - call: droppedMachines(
+    instead: '[]'
+    test: test/resources/unsafe.test.ts
+    title: would delete a machine
+  - call: requireSigners(
+    instead: '{}'
+    test: test/resources/unsafe.test.ts
+    title: a signer is unavailable
+  - call: untrackedRefusal(
+    test: test/resources/unsafe.test.ts
+    title: finishes untracked-containers
+
+components/revision.ts:
+  - call: 'runCheck({ action: "check-revision"'
+    test: test/resources/unsafe.test.ts
+    title: finishes check-revision
+  - call: 'runCheck({ action: "check-clock"'
+    test: test/resources/unsafe.test.ts
+    title: finishes check-clock
+  - call: checkOperator(
+    nth: 1
+    test: test/resources/stale-state.test.ts
+    title: a stale state blocks
+  - call: checkLease(
+    nth: 1
+    test: test/resources/unsafe.test.ts
+    title: another operator holds the lease
+  - call: checkLease(
+    nth: 2
+    test: test/resources/unsafe.test.ts
+    title: checks the lease again
+
+components/teardown.ts:
+  - call: refuseReplacement(
+    instead: '{}'
+    test: test/resources/unsafe.test.ts
+    title: does not replace destroy-check
+
+components/docker/target.ts:
+  - call: refuseReplacement(
+    instead: '{}'
+    test: test/resources/unsafe.test.ts
+    title: does not replace fabric-teardown
+  - call: checkEngine(
+    test: test/resources/unsafe.test.ts
+    title: finishes engine-preflight
+
+components/machines/guard.ts:
+  - call: checkLease(
+    test: test/resources/unsafe.test.ts
+    title: machine is never replaced
+  - call: this.#requireMayRestart(
+    test: test/resources/unsafe.test.ts
+    title: machine is never replaced
+  - call: this.#waitUntilRecovered(
+    test: test/resources/unsafe.test.ts
+    title: machine is never replaced
+
+components/quorum/quorum.ts:
+  - call: checks.beforeCreation(
+    instead: '[]'
+    test: test/resources/unsafe.test.ts
+    title: finishes gate:Ready
+  - call: checks.requireData(
+    test: test/resources/unsafe.test.ts
+    title: finishes empty-start-check
+  - call: runCheck(startCheck)
+    test: test/resources/unsafe.test.ts
+    title: finishes start-check
+
+components/quorum/rolling-update.ts:
+  - call: checks.requireHealthy(
+    test: test/resources/unsafe.test.ts
+    title: finishes health-check
+  - call: channels?.beforeChange(
+    test: test/resources/state-database.test.ts
+    title: ledger is read before
+  - call: checks.requireMayRekey(
+    test: test/resources/unsafe.test.ts
+    title: finishes rekey-check
+  - call: checks.requireMayStop(
+    nth: 1
+    test: test/resources/unsafe.test.ts
+    title: finishes quorum-check orderer2
+  - call: requireCurrentState(
+    test: test/resources/stale-state.test.ts
+    title: a stale state blocks
+  - call: guard.checkCreation(
+    test: test/resources/unsafe.test.ts
+    title: finishes gate:Ready
+  - call: checks.requireMayStop(
+    nth: 2
+    test: test/resources/unsafe.test.ts
+    title: finishes quorum-check orderer0
+  - call: channels?.beforeStop(
+    test: test/resources/unsafe.test.ts
+    title: finishes availability-check
+  - call: channels.afterStart(
+    test: test/resources/unsafe.test.ts
+    title: finishes await-discovery
+
+components/networks.ts:
+  - call: network.checkLedgers?.(
+    test: test/resources/state-database.test.ts
+    title: ledger is read before
+
+components/service/data-guard.ts:
+  - call: 'runCheck({ action: "data-loss-check"'
+    test: test/resources/lost-volumes.test.ts
+    title: the markers are checked
+  - call: 'runCheck({ action: "mark-lost-volumes"'
+    test: test/resources/lost-volumes.test.ts
+    title: its loss is marked
+
+components/action.ts:
+  - call: withStateCheck(
+    instead: opts.hooks
+    test: test/resources/stale-state.test.ts
+    title: runs before revision is created
+
+components/fabric/consenter-keys.ts:
+  - call: runCheck(submit)
+    test: test/resources/hooks.test.ts
+    title: new key is recorded as deployed first
+
+components/quorum/channel-rollout.ts:
+  - call: this.#args.checkLedgers(name
+    test: components/quorum/channel-rollout.test.ts
+    title: fails the update if its ledgers

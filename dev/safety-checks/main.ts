@@ -32,7 +32,8 @@ function withSwitches(source: string, path: string): string | undefined {
 const plugin = { name: "safety-checks", enforce: "pre", transform: withSwitches } as const;
 const projects = ((config.test?.projects ?? []) as TestProjectInlineConfiguration[])
   .filter(({ test }) => test?.name === "unit" || test?.name === "program")
-  .map((project) => ({ ...project, plugins: [plugin] }));
+  // The cache would keep the switches of an earlier selection of checks.
+  .map((project) => ({ ...project, plugins: [plugin], test: { ...project.test, fsModuleCache: false } }));
 
 /** The first error of a run. It has none if no test has failed. */
 function failureOf(run: TestModule): string | undefined {
@@ -47,6 +48,7 @@ const vitest = await createVitest({
   ...config.test,
   root,
   config: false,
+  fsModuleCache: false,
   watch: false,
   silent: true,
   maxWorkers: 1,
@@ -77,9 +79,10 @@ try {
     );
     if (before !== undefined)
       console.log(`BROKEN  ${nameOf(check)}\n        ${check.test} fails with all checks: ${before}`);
-    else if (after === undefined)
-      console.log(`MISSED  ${nameOf(check)}\n        no test fails that matches "${check.title}"`);
-    else {
+    else if (after === undefined) {
+      const passed = [...(run.testModule?.children.allTests("passed") ?? [])].length;
+      console.log(`MISSED  ${nameOf(check)}\n        ${passed} tests match "${check.title}", and none fails`);
+    } else {
       caught++;
       console.log(`caught  ${nameOf(check)}\n        ${after}`);
     }

@@ -51,7 +51,8 @@ test.each(["service restart a.a.io", "service restart cc-trade-a.a.io"])(
   async (command) => {
     const stack = threePeers();
     stack.nodes.get("c").status = "exited";
-    await stack.expectRefusal(command, "npx consortium service start c.c.io");
+    for (const option of [" --dry-run", ""])
+      await stack.expectRefusal(`${command}${option}`, "npx consortium service start c.c.io");
     await stack.expectSuccess("service start c.c.io");
     await stack.expectSuccess(`${command} --dry-run`);
   },

@@ -54,3 +54,10 @@ test("service stop does not count on a peer that reaches no orderer", async () =
   vi.spyOn(paths, "channelsCutOff").mockResolvedValueOnce([]).mockResolvedValue(["trade", "audit"]);
   await stack.expectRefusal("service stop peer0.org1.example.com", "channel trade is unavailable without");
 });
+
+test("backup create leaves the ordering service on Kafka running if an orderer has expired", async () => {
+  const stack = new FakeStack(stacks.kafka);
+  stack.nodes.get("orderer0").faults = expired;
+  await stack.expectFailure("backup create", renew);
+  expect(stack.effects.matching(/^stop (?!peer)/)).toEqual([]);
+});

@@ -12,7 +12,7 @@ import { requestDeletion } from "../../src/actions/gates/deletion.js";
 import type { GateMember } from "../../src/actions/specs.js";
 import { type StoredResource, storedResource } from "../support/state/stored.js";
 import { testCa } from "../support/test-ca.js";
-import { runProgram } from "./program.js";
+import { runProgram, underMocks } from "./program.js";
 
 export interface Situation {
   /** The state, apart from the network's ID. */
@@ -24,6 +24,10 @@ export interface Situation {
   readonly replaced?: Readonly<Record<string, string>>;
   /** What actions return or throw. Default: `{}`. */
   readonly results?: Readonly<Record<string, unknown>>;
+  /** Runs before the program, whose modules are loaded again for each update. */
+  arrange?(): Promise<unknown>;
+  /** Runs instead of the program. */
+  program?(): Promise<void>;
   /** Outputs by the name of their resource. */
   readonly outputs?: Readonly<Record<string, Record<string, unknown>>>;
 }
@@ -127,7 +131,8 @@ export async function update(config: Record<string, unknown>, situation: Situati
   const listeners = process.listeners("beforeExit");
   vi.resetModules();
   try {
-    await runProgram("test", config, old);
+    await situation.arrange?.();
+    await (situation.program ? underMocks("test", situation.program, old) : runProgram("test", config, old));
   } finally {
     // The program would print its summary when the tests end.
     for (const one of process.listeners("beforeExit"))

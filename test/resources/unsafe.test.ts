@@ -3,7 +3,10 @@
 // biome-ignore assist/source/organizeImports: it mocks the SDK for the other modules.
 import { type Situation, update } from "./engine.js";
 import { generateKeyPairSync } from "node:crypto";
-import { beforeAll, describe, expect, test } from "vitest";
+import { beforeAll, describe, expect, test, vi } from "vitest";
+import { settingsOutput, settingsType } from "../../src/state/settings.js";
+import { planNetwork } from "../../src/topology/plan/plan.js";
+import { settingsOf } from "../support/topology/stack.js";
 import { formatRecord } from "../../src/state/records.js";
 import {
   storedAction,
@@ -11,6 +14,7 @@ import {
   storedJournal,
   storedRecord,
   storedResource,
+  storedStatus,
 } from "../support/state/stored.js";
 import { stored } from "../support/test-ca.js";
 import { referencedStack } from "./stack.js";
@@ -111,6 +115,29 @@ test.each<[string, string, Situation]>([
     "Next: npx consortium restore",
     { state: [storedJournal("restore", "download")] },
   ],
+  [
+    "a signer is unavailable",
+    "Vault is sealed",
+    {
+      async arrange() {
+        const findings = [
+          { path: "signer", rule: "signer", severity: "error", message: "Vault is sealed", remedy: "" },
+        ];
+        const networks = await import("../../src/actions/networks.js");
+        vi.spyOn(networks, "checkSigners").mockResolvedValue({ findings, unavailable: [] } as never);
+      },
+    },
+  ],
+  [
+    "ssh cannot pin host keys",
+    "the ssh on the PATH is too old",
+    {
+      async arrange() {
+        const result = { code: 255, stdout: "", stderr: "Bad configuration option: knownhostscommand" };
+        vi.spyOn(await import("../../src/runtime/process.js"), "tryRun").mockResolvedValue(result);
+      },
+    },
+  ],
   ["the state is stale", "check-revision failed", failing("check-revision")],
   ["another operator holds the lease", "check-lease failed", failing("check-lease")],
   [
@@ -127,4 +154,32 @@ test.each<[string, string, Situation]>([
   const events: string[] = [];
   await expect(update(raft, situation, events)).rejects.toThrow(reason);
   expect(events.filter((one) => /^(keep|change)/.test(one))).toEqual([]);
+});
+
+test("a server's machine is never replaced, and restarts only between the checks of its services", async () => {
+  const plan = planNetwork(settingsOf(referencedStack()), { stack: "test" });
+  const previous = storedStatus([
+    storedResource("random:index/randomId:RandomId", "fabric-id", { hex: "3f9a" }),
+    storedResource(settingsType, "settings", {
+      gzip: settingsOutput({ plan, written: {}, settings: undefined }),
+    }),
+    ...["o1", "o2"].map((name) => storedResource("consortium:server:Server", name)),
+  ]);
+  async function program(): Promise<void> {
+    const { CustomResource } = await import("@pulumi/pulumi");
+    const { MachineGuard } = await import("../../components/machines/guard.js");
+    const access = { clients: {}, addressesOf: async () => ({}) };
+    const guard = new MachineGuard({ plan, previous } as never, Promise.resolve(), access as never);
+    class Machine extends CustomResource {}
+    for (const name of ["o1", "o2"]) new Machine("cloud:index:Machine", name, {}, guard.optionsOf(name));
+    await guard.recovered;
+  }
+  const results = { "machine-may-restart": [] };
+  expect(await update({}, { program, updated: ["o1"], created: ["o2"], results })).toEqual([
+    "check-lease",
+    "machine-may-restart",
+    "change o1",
+    "machine-recovered",
+    expect.stringContaining("refuse o2: this update would give server o2 a new machine"),
+  ]);
 });
