@@ -1,10 +1,12 @@
 import { secret } from "@pulumi/pulumi";
-import { prepareNetwork } from "./components/program.js";
-import { stackFileSource } from "./components/stack.js";
-import { withoutStackTraces } from "./components/stack-traces.js";
+import { topologyOf } from "./components/networks.js";
+import { stackFileSource } from "./src/program/settings-source.js";
+import { withoutStackTraces } from "./src/program/stack-traces.js";
+import { checkUpdate, deploy } from "./src/program/update.js";
 
-const { register } = await prepareNetwork(stackFileSource());
-const { flows, ...outputs } = withoutStackTraces(() => register(undefined));
+const stack = await checkUpdate(stackFileSource());
+const topology = await topologyOf(stack.plan);
+const { flows, ...outputs } = withoutStackTraces(() => deploy(stack, topology));
 /**
  * The stack outputs: `ConsortiumOutputs`. The flows are marked as secret only because Pulumi would otherwise print hundreds
  * of lines after every update.

@@ -1,10 +1,14 @@
 import * as pulumi from "@pulumi/pulumi";
+import type { CreateMachines } from "../src/program/machines/types.js";
+import type { Topology } from "../src/program/networks.js";
+import { runError } from "../src/program/run-error.js";
+import { type ConsortiumSettings, plainSettings } from "../src/program/settings.js";
+import { stackFileSource } from "../src/program/settings-source.js";
+import type { CheckedStack } from "../src/program/stack.js";
+import type { ConsortiumOutputs } from "../src/program/stack-outputs.js";
+import { checkUpdate, deploy } from "../src/program/update.js";
 import { componentType } from "../src/state/component.js";
-import type { CreateMachines } from "./machines/types.js";
-import { type ConsortiumOutputs, type PreparedNetwork, prepareNetwork } from "./program.js";
-import { runError } from "./run-error.js";
-import { type ConsortiumSettings, plainSettings } from "./settings.js";
-import { stackFileSource } from "./stack.js";
+import { networkTypes, topologyOf } from "./networks.js";
 
 /** The resource options that the component accepts. */
 export type ConsortiumOptions = Pick<pulumi.ComponentResourceOptions, "parent" | "dependsOn">;
@@ -28,14 +32,19 @@ export class Consortium extends pulumi.ComponentResource {
   /** The consortium's outputs. Addresses are plain text, and keys are secrets. */
   readonly outputs: ConsortiumOutputs;
 
-  private constructor(name: string, { previous, register }: PreparedNetwork, opts: ConsortiumOptions) {
+  private constructor(name: string, stack: CheckedStack, topology: Topology, opts: ConsortiumOptions) {
     // A network that was deployed from the stack file alone has the same resources under the root.
     const adopt: pulumi.ResourceTransformation = ({ props, opts: own }) =>
       own.parent instanceof Consortium
         ? { props, opts: pulumi.mergeOptions(own, { aliases: [{ parent: pulumi.rootStackResource }] }) }
         : undefined;
-    super(componentType, name, {}, { ...opts, transformations: previous.isOutsideComponent ? [adopt] : [] });
-    this.outputs = register(this);
+    super(
+      componentType,
+      name,
+      {},
+      { ...opts, transformations: stack.previous.isOutsideComponent ? [adopt] : [] },
+    );
+    this.outputs = deploy(stack, topology, this);
     // The CLI reads them here, because the program might not export them.
     this.registerOutputs({ ...this.outputs });
   }
@@ -52,7 +61,7 @@ export class Consortium extends pulumi.ComponentResource {
     opts: ConsortiumOptions = {},
   ): Promise<Consortium> {
     return Consortium.#deploy(name, opts, () =>
-      prepareNetwork(stackFileSource(), machines && { create: machines, opts }),
+      checkUpdate(stackFileSource(), machines && { create: machines, opts, networkTypes }),
     );
   }
 
@@ -70,14 +79,14 @@ export class Consortium extends pulumi.ComponentResource {
   ): Promise<Consortium> {
     return Consortium.#deploy(name, opts, () => {
       const plain = plainSettings(settings);
-      return prepareNetwork({ ...plain, stack, shown: plain.raw, isInCode: true });
+      return checkUpdate({ ...plain, stack, shown: plain.raw, isInCode: true });
     });
   }
 
   static async #deploy(
     name: string,
     opts: ConsortiumOptions,
-    prepare: () => Promise<PreparedNetwork>,
+    check: () => Promise<CheckedStack>,
   ): Promise<Consortium> {
     if (created !== undefined)
       throw runError(
@@ -85,10 +94,8 @@ export class Consortium extends pulumi.ComponentResource {
       );
     created = name;
     try {
-      const prepared = await prepare();
-      const network = new Consortium(name, prepared, opts);
-      await prepared.outputsFinal;
-      return network;
+      const stack = await check();
+      return new Consortium(name, stack, await topologyOf(stack.plan), opts);
     } catch (error) {
       created = undefined;
       throw error;

@@ -2,6 +2,10 @@ import * as pulumi from "@pulumi/pulumi";
 import type { ResourceType } from "../src/actions/registry.js";
 import { type Finding, hasErrors } from "../src/config/findings.js";
 import { ConfigurationError } from "../src/config/load.js";
+import type { ActionCall } from "../src/program/action.js";
+import { ActionResource, runCheck, runsOnce } from "../src/program/action.js";
+import type { Mode } from "../src/program/mode.js";
+import { runError } from "../src/program/run-error.js";
 import {
   currentGenesisSettings,
   type GenesisHistory,
@@ -9,13 +13,11 @@ import {
   type Transition,
 } from "../src/topology/changes/genesis-settings.js";
 import type { Plan } from "../src/topology/plan/model/plan.js";
-import type { ActionCall } from "./action.js";
-import { ActionResource, requiredResult, runCheck, runsOnce } from "./action.js";
-import { runError } from "./run-error.js";
 
 /** The genesis handling that is specific to a network type. */
 export interface GenesisStateArgs<Values extends Desired, Desired = Values> {
   readonly plan: Plan;
+  readonly mode: Mode;
   readonly rules: GenesisRules<Values, Desired>;
   /** Returns the values to record: the desired settings plus those known only at deployment, such as node IDs. */
   readonly record: (desired: Desired) => pulumi.Output<Values>;
@@ -61,7 +63,7 @@ export class GenesisState<Values extends Desired, Desired = Values> extends pulu
   constructor(
     type: string,
     name: string,
-    { plan, rules, record, bootstrap, transitions }: GenesisStateArgs<Values, Desired>,
+    { plan, mode, rules, record, bootstrap, transitions }: GenesisStateArgs<Values, Desired>,
     opts?: pulumi.ComponentResourceOptions,
   ) {
     super(type, name, {}, opts);
@@ -74,7 +76,7 @@ export class GenesisState<Values extends Desired, Desired = Values> extends pulu
       { action: bootstrap.action, spec: { ...bootstrap.spec, genesisSettings: desired } },
       immutable,
     );
-    this.result = requiredResult(created);
+    this.result = mode.resultOf(created);
     this.initialValues = bootstrapValues<Values>(created);
     const history = this.initialValues.apply((initialValues) => {
       const expected: Transition<Values>[] = [];
@@ -96,7 +98,7 @@ export class GenesisState<Values extends Desired, Desired = Values> extends pulu
     this.appliedTransitions = history.apply(({ expected }) => expected.map(({ kind }) => kind));
     this.#accepted = history
       .apply(({ initialValues, expected, actions }) =>
-        recordedGenesis<Values>(initialValues, expected, actions),
+        recordedGenesis<Values>(initialValues, expected, actions, mode),
       )
       .apply((recorded) => {
         // Compare the planned values first, because `desired` is unknown during preview if a node was added.
@@ -140,8 +142,9 @@ function recordedGenesis<Values>(
   initialValues: Values,
   expected: readonly Transition<Values>[],
   actions: readonly ActionResource[],
+  mode: Mode,
 ): pulumi.Output<GenesisHistory<Values>> {
-  const results = pulumi.runtime.isDryRun() ? undefined : actions.map(requiredResult);
+  const results = pulumi.runtime.isDryRun() ? undefined : actions.map((one) => mode.resultOf(one));
   return pulumi
     .all(results ?? [])
     .apply((known) => ({ initialValues, transitions: results ? (known as Transition<Values>[]) : expected }));

@@ -5,6 +5,26 @@ import * as random from "@pulumi/random";
 import { partnerCheckSpec } from "../../src/actions/partners.js";
 import { preflightSpec } from "../../src/actions/preflight/specs.js";
 import type { PreflightSpec } from "../../src/actions/specs.js";
+import { ActionResource, runCheck } from "../../src/program/action.js";
+import type {
+  DeploymentTarget,
+  DeploymentTargetArgs,
+  QuorumHost,
+  QuorumOptions,
+  ServiceOptions,
+  StateParent,
+} from "../../src/program/deployment-target.js";
+import type { Mode } from "../../src/program/mode.js";
+import type { NetworkIdentity } from "../../src/program/network-identity.js";
+import { withoutDependency } from "../../src/program/outputs.js";
+import { refuseReplacement } from "../../src/program/previous-state.js";
+import type { DescribeMember, Workload } from "../../src/program/quorum/member.js";
+import { failRun } from "../../src/program/run-error.js";
+import { reportContainers } from "../../src/program/service/changes.js";
+import type { RegistryLogin } from "../../src/program/service/connection.js";
+import type { Material } from "../../src/program/service/material.js";
+import { keyComponents } from "../../src/program/summary.js";
+import { dataCheck, type WithTeardown, withTeardown } from "../../src/program/teardown.js";
 import type { PartnerCheckSpec } from "../../src/state/deployment.js";
 import { changesSubnet } from "../../src/topology/changes/summary/workloads.js";
 import { leafLifetime, traitsOf } from "../../src/topology/networks.js";
@@ -13,43 +33,20 @@ import { registryAddress } from "../../src/topology/plan/images/registry.js";
 import type { PlannedBridge } from "../../src/topology/plan/model/server.js";
 import type { PlannedService } from "../../src/topology/plan/model/service.js";
 import { byName } from "../../src/topology/plan/names.js";
-import { ActionResource, runCheck } from "../action.js";
-import type {
-  DeploymentTarget,
-  DeploymentTargetArgs,
-  QuorumHost,
-  QuorumOptions,
-  ServiceOptions,
-  StateParent,
-} from "../deployment-target.js";
 import { Images } from "../images/images.js";
 import { RegistryAccess } from "../images/registry.js";
-import type { NetworkIdentity } from "../network-identity.js";
-import { withoutDependency } from "../outputs.js";
-import { refuseReplacement } from "../previous-state.js";
-import type { DescribeMember, Workload } from "../quorum/member.js";
-import { stopMemberHooks, withSidecarLabels } from "../quorum/sidecar.js";
-import { onlyAfterAll } from "../revision.js";
-import { failRun } from "../run-error.js";
 import { bridge } from "../server/bridge.js";
-import { type RegistryLogin, Server } from "../server/server.js";
+import { Server } from "../server/server.js";
 import { teardown } from "../server/teardown.js";
-import { reportContainers } from "../service/changes.js";
-import type { Material } from "../service/material.js";
-import {
-  createContainer,
-  type DescribedContainer,
-  dataVolumes,
-  describeContainer,
-} from "../service/service.js";
-import { keyComponents } from "../summary.js";
-import { dataCheck, type WithTeardown, withTeardown } from "../teardown.js";
+import { createContainer, type DescribedContainer, dataVolumes, describeContainer } from "./container.js";
+import { stopMemberHooks, withSidecarLabels } from "./sidecar.js";
 
 /** Prefix of resource names in a stack without a Fabric network. */
 const defaultNamePrefix = "network";
 
 /** The deployment target for Docker servers that are accessed over SSH. */
 export class DockerTarget implements DeploymentTarget {
+  readonly mode: Mode;
   readonly network: NetworkIdentity;
   /** The teardown resource, on which every volume and container depends. */
   readonly end: pulumi.Resource;
@@ -64,10 +61,11 @@ export class DockerTarget implements DeploymentTarget {
   readonly #gates = new Map<PlannedService, ActionResource>();
 
   constructor(
-    { stack, secretEnv, afterGenesisCheck, revision }: DeploymentTargetArgs,
+    { stack, secretEnv, beforePreflight, afterPreflight }: DeploymentTargetArgs,
     stateParent: StateParent,
   ) {
     this.#secretEnv = secretEnv;
+    this.mode = stack.mode;
     this.#previous = stack.previous;
     this.#partnerCheck = partnerCheckSpec(stack.plan);
     const { plan, login, mirrorCa, machines } = stack;
@@ -85,7 +83,7 @@ export class DockerTarget implements DeploymentTarget {
     const { network } = this;
 
     // The preflight records which servers passed, so after a change to one server, only that server is checked again.
-    const spec = afterGenesisCheck(network.id).apply((known) => ({
+    const spec = beforePreflight(network.id).apply((known) => ({
       servers: plan.servers.map((server) =>
         preflightSpec(plan, server, known, stack.images, mirrorCa?.address),
       ),
@@ -116,7 +114,7 @@ export class DockerTarget implements DeploymentTarget {
         : []),
       ...(login ? [{ ...login, password: pulumi.secret(login.password) }] : []),
     ];
-    const recorded = revision(network.id, checked.result);
+    const recorded = afterPreflight(network.id, checked.result);
     this.end = teardown(
       stateParent.name,
       { ...stack, network, registry: ownRegistry?.address, mirror: mirrorCa?.address },
@@ -211,8 +209,9 @@ export class DockerTarget implements DeploymentTarget {
   }
 
   quorumHost(options: QuorumOptions): QuorumHost {
-    const { network, withTeardown } = this;
+    const { mode, network, withTeardown } = this;
     return {
+      mode,
       network,
       withTeardown,
       previous: this.#previous,
@@ -340,7 +339,7 @@ export class DockerTarget implements DeploymentTarget {
       const earlier = [...this.#gates].filter(
         ([service]) => service.bridge?.network === planned.name && byName(service.server, planned.server) < 0,
       );
-      await onlyAfterAll(earlier.map(([, gate]) => gate));
+      await this.mode.onlyAfter(...earlier.map(([, gate]) => gate.result));
     }
     return [this.end];
   }

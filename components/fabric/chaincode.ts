@@ -1,17 +1,21 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { ChaincodeServer } from "../../src/actions/fabric/specs.js";
+import type { Inputs } from "../../src/program/action.js";
+import { ActionResource, reportWaiting } from "../../src/program/action.js";
+import type {
+  ChannelMember,
+  ChannelOperation,
+  ChannelOrganization,
+} from "../../src/program/fabric/channel-operation.js";
+import { adminOf } from "../../src/program/fabric/channel-operation.js";
+import { fabricNode } from "../../src/program/fabric/locations.js";
+import type { FabricRecords } from "../../src/program/fabric/records.js";
+import { defined, detached } from "../../src/program/outputs.js";
 import { initCommand } from "../../src/protocols/fabric/definition.js";
 import type { Status } from "../../src/state/status.js";
 import type { PlannedChaincode } from "../../src/topology/fabric/plan/types.js";
 import type { SharedDefinition } from "../../src/topology/fabric/state/specs.js";
 import { actionNamed, deployedFabric } from "../../src/topology/fabric/state/status.js";
-import type { Inputs } from "../action.js";
-import { ActionResource, reportWaiting } from "../action.js";
-import { defined, detached } from "../outputs.js";
-import type { ChannelMember, ChannelOperation, ChannelOrganization } from "./channel-operation.js";
-import { adminOf } from "./channel-operation.js";
-import { fabricNode } from "./locations.js";
-import type { FabricRecords } from "./records.js";
 
 /** A channel's organisation, with the action that joins its peers. */
 export interface JoinedOrganization extends ChannelOrganization {

@@ -1,43 +1,36 @@
 import * as pulumi from "@pulumi/pulumi";
-import { gateMember, serverOf } from "../../src/actions/gates/member.js";
+import { relaysOf } from "../../src/actions/fabric/relays.js";
+import { gateMember } from "../../src/actions/gates/member.js";
+import type { ActionArgs, Inputs } from "../../src/program/action.js";
+import { ActionResource, reportWaiting, runCheck, runsOnce } from "../../src/program/action.js";
+import type { DeploymentTarget } from "../../src/program/deployment-target.js";
+import { channelPreview } from "../../src/program/fabric/channel-preview.js";
+import { type SetUpHooks, setUpHooks } from "../../src/program/fabric/channel-set-up.js";
+import { genesisOf, withoutPartners } from "../../src/program/fabric/genesis.js";
+import { adminDeadlineSeconds } from "../../src/program/fabric/locations.js";
+import {
+  administrators,
+  type OrdererInput,
+  type OrderingService,
+  ordererAdmins,
+  ordererInputs,
+} from "../../src/program/fabric/ordering.js";
+import type { OwnOrganization } from "../../src/program/fabric/organization.js";
+import { adminOf } from "../../src/program/fabric/organization.js";
+import type { PublicBundle } from "../../src/program/fabric/public-bundle.js";
+import { defined, detached, resolvedValue } from "../../src/program/outputs.js";
+import { failRun } from "../../src/program/run-error.js";
+import { keptRecords } from "../../src/program/teardown.js";
 import type { Genesis } from "../../src/protocols/fabric/blocks/channel-groups.js";
 import { hasSystemChannel } from "../../src/protocols/fabric/consensus-traits.js";
-import type { Status } from "../../src/state/status.js";
 import { recordedGenesisHash } from "../../src/topology/fabric/changes/history/known-channels.js";
 import type { AnchorRevisions } from "../../src/topology/fabric/changes/managed.js";
 import { anchorsOf, channelHistory } from "../../src/topology/fabric/changes/summary/transactions.js";
 import { material } from "../../src/topology/fabric/plan/material.js";
 import type { PlanWithFabric } from "../../src/topology/fabric/plan/types.js";
-import type { ChannelOrderer, ConfigureChannelSpec } from "../../src/topology/fabric/state/specs.js";
+import type { ConfigureChannelSpec } from "../../src/topology/fabric/state/specs.js";
 import { deployedFabric } from "../../src/topology/fabric/state/status.js";
-import type { ActionArgs, Inputs } from "../action.js";
-import { ActionResource, reportWaiting, requiredResult, runCheck, runsOnce } from "../action.js";
-import type { DeploymentTarget } from "../deployment-target.js";
-import { currentMode, skipsNodes } from "../journal.js";
-import { defined, detached, resolvedValue } from "../outputs.js";
-import { failRun } from "../run-error.js";
-import { keptRecords } from "../teardown.js";
-import { channelPreview } from "./channel-preview.js";
-import { type SetUpHooks, setUpHooks } from "./channel-set-up.js";
-import { genesisOf, withoutPartners } from "./genesis.js";
-import { adminDeadlineSeconds, endpointOf, relaysOf } from "./locations.js";
 import type { Organization } from "./organization.js";
-import { adminOf } from "./pki/organization-pki.js";
-import type { PublicBundle } from "./pki/public-bundle.js";
-
-/** The ordering service of a channel. */
-export interface OrderingService {
-  /** The organisations that run the orderers. */
-  readonly organizations: readonly Organization[];
-  /** The orderers' readiness gate. */
-  readonly healthGate: pulumi.Resource;
-  /** Whether all orderers are created in this run. */
-  readonly isNew: Promise<boolean>;
-  /** Whether the network was migrated from Kafka. */
-  readonly migrated: pulumi.Output<boolean>;
-  /** The status before this run. */
-  readonly previous: Status;
-}
 
 export interface ChannelConfigurationArgs {
   readonly plan: PlanWithFabric;
@@ -114,7 +107,7 @@ export function channelConfiguration(
     genesisHash,
     kind,
     desired,
-    managed: requiredResult(managed),
+    managed: args.target.mode.resultOf(managed),
     orderers,
     ...(siblings.length > 0 && { siblings }),
     relays: invitation && relaysOf(plan, signers, planned),
@@ -150,15 +143,15 @@ export function channelConfiguration(
 
 /** Returns the orderers that this update rebuilds to a deployed channel as soon as they run. That waits for no peer. */
 async function restoreConsenters(
-  { plan, channel, ordering }: ChannelConfigurationArgs,
+  { plan, channel, ordering, target: { mode } }: ChannelConfigurationArgs,
   { spec, secrets }: Omit<ActionArgs<"fabric:ChannelConfig">, "action">,
   orderers: readonly OrdererInput[],
 ): Promise<void> {
-  const rebuilt = orderers.map(({ name }) => name).filter((name) => currentMode()?.rebuilt?.includes(name));
+  const rebuilt = orderers.map(({ name }) => name).filter((name) => mode.operation?.rebuilt?.includes(name));
   const isDeployed = recordedGenesisHash(ordering.previous, channel) !== undefined;
   if (rebuilt.length === 0 || !isDeployed || hasSystemChannel(plan.networks.fabric.ordering.consensus))
     return;
-  if (skipsNodes() || !pulumi.runtime.hasEngine()) return;
+  if (!mode.isLive) return;
   await resolvedValue(ordering.healthGate.urn);
   const withRebuilt = pulumi.output(spec).apply((known) => ({ ...(known as ConfigureChannelSpec), rebuilt }));
   await runCheck({ action: "restore-consenters", spec: withRebuilt, secrets }).catch(failRun);
@@ -171,7 +164,11 @@ function firstBlockOf(
     desired,
     orderers,
     owner,
-  }: { readonly desired: Inputs<Genesis>; readonly orderers: OrdererInput[]; readonly owner: Organization },
+  }: {
+    readonly desired: Inputs<Genesis>;
+    readonly orderers: OrdererInput[];
+    readonly owner: OwnOrganization;
+  },
   parent: pulumi.Resource,
 ) {
   const { plan, channel, ordering, signers, target } = args;
@@ -203,7 +200,7 @@ function firstBlockOf(
         .all([ordering.migrated, block])
         .apply(([migrated, resource]) => (migrated ? target.end : resource)),
     );
-  const first = block?.apply((resource) => requiredResult(resource).apply((known) => known));
+  const first = block?.apply((resource) => target.mode.resultOf(resource).apply((known) => known));
   const created = first?.hash ?? args.created;
   const pinned = new ActionResource(
     `${channel}-genesis-hash`,
@@ -220,7 +217,7 @@ function firstBlockOf(
     },
     { parent, dependsOn: [ordering.healthGate], ...runsOnce },
   );
-  return { first, genesisHash: requiredResult(pinned).apply(({ hash }) => hash) };
+  return { first, genesisHash: target.mode.resultOf(pinned).apply(({ hash }) => hash) };
 }
 
 /** Returns the anchor peers of a channel's own organisations, by MSP ID. In block 0, they need no update each. */
@@ -262,49 +259,4 @@ function nodesOf({ plan, members, ordering, target }: ChannelConfigurationArgs) 
   return plan.services
     .filter(({ name }) => names.includes(name))
     .map((service) => gateMember(service, target.server(service.server).forActions));
-}
-
-/** A `ChannelOrderer` whose certificate is a Pulumi input. */
-type OrdererInput = Omit<ChannelOrderer, "tlsCaCertificate"> & {
-  readonly tlsCaCertificate: pulumi.Input<string>;
-};
-
-/** Returns the connection details of these organisations' orderers. */
-export function ordererInputs(plan: PlanWithFabric, organizations: readonly Organization[]): OrdererInput[] {
-  const hasAdminPort = !hasSystemChannel(plan.networks.fabric.ordering.consensus);
-  return organizations.flatMap(({ planned, pki }) =>
-    plan.services
-      .filter(({ name }) => planned.orderers.includes(name))
-      .map((orderer) => ({
-        name: orderer.name,
-        organization: planned.name,
-        container: orderer.container,
-        server: serverOf(plan, orderer),
-        ...endpointOf(orderer, "grpc"),
-        tlsCaCertificate: pki.tlsCaBundle,
-        ...(hasAdminPort ? { admin: endpointOf(orderer, "admin") } : {}),
-      })),
-  );
-}
-
-/** Returns the TLS clients for the orderers' admin ports, by organisation. */
-export function ordererAdmins(organizations: readonly Organization[]) {
-  return Object.fromEntries(
-    organizations.flatMap(({ planned, pki }) => (pki.ordererAdmin ? [[planned.name, pki.ordererAdmin]] : [])),
-  );
-}
-
-/**
- * Returns the identities that update channels.
- * @param owner an organisation that runs orderers; its admin reads the configuration and submits updates
- * @param signers every organisation whose keys the stack holds
- */
-export function administrators(plan: PlanWithFabric, owner: Organization, signers: readonly Organization[]) {
-  const { trustedBlocks } = plan.networks.fabric;
-  return {
-    stack: plan.stack,
-    sender: adminOf(owner.pki),
-    admins: signers.map(({ pki }) => adminOf(pki)),
-    ...(trustedBlocks && { trustedBlocks }),
-  };
 }

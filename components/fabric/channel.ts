@@ -1,6 +1,20 @@
 import * as pulumi from "@pulumi/pulumi";
 import { chaincodeServer } from "../../src/actions/fabric/chaincode/servers.js";
 import { serverOf } from "../../src/actions/gates/member.js";
+import { ActionResource, type Inputs } from "../../src/program/action.js";
+import {
+  adminOf,
+  type ChannelOrganization,
+  channelOperations,
+} from "../../src/program/fabric/channel-operation.js";
+import type { FabricDeployment } from "../../src/program/fabric/deployment.js";
+import type { LateJoins } from "../../src/program/fabric/late-joins.js";
+import { fabricNode } from "../../src/program/fabric/locations.js";
+import type { OrderingService } from "../../src/program/fabric/ordering.js";
+import { defined, detached } from "../../src/program/outputs.js";
+import type { ChannelRollout } from "../../src/program/quorum/channel-rollout.js";
+import { serviceReady } from "../../src/program/service/ready.js";
+import { changes } from "../../src/program/summary.js";
 import { hasSystemChannel } from "../../src/protocols/fabric/consensus-traits.js";
 import { emptyStatus } from "../../src/state/status.js";
 import type { AnchorRevisions } from "../../src/topology/fabric/changes/managed.js";
@@ -16,17 +30,8 @@ import type { PlannedChaincode, PlannedChannel } from "../../src/topology/fabric
 import type { JoinSpec } from "../../src/topology/fabric/state/specs.js";
 import { actionNamed, deployedFabric } from "../../src/topology/fabric/state/status.js";
 import { byName } from "../../src/topology/plan/names.js";
-import { ActionResource, type Inputs } from "../action.js";
-import { defined, detached } from "../outputs.js";
-import type { ChannelRollout } from "../quorum/channel-rollout.js";
-import { serviceReady } from "../service/ready.js";
-import { changes } from "../summary.js";
 import { type ChaincodeServerGate, commitChaincode, peersOf } from "./chaincode.js";
-import { channelConfiguration, type OrderingService } from "./channel-configuration.js";
-import { adminOf, type ChannelOrganization, channelOperations } from "./channel-operation.js";
-import type { FabricDeployment } from "./deployment.js";
-import type { LateJoins } from "./late-joins.js";
-import { fabricNode } from "./locations.js";
+import { channelConfiguration } from "./channel-configuration.js";
 import type { Organization } from "./organization.js";
 
 export interface ChannelArgs extends FabricDeployment {

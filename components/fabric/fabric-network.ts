@@ -1,6 +1,23 @@
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
 import type { GenesisBlock } from "../../src/actions/fabric/channel/first-block.js";
+import { peerServices } from "../../src/actions/fabric/relays.js";
+import type { DeploymentTarget } from "../../src/program/deployment-target.js";
+import type { ChannelOrganization } from "../../src/program/fabric/channel-operation.js";
+import { consenterKeys, type KeyRotation, proposeKey } from "../../src/program/fabric/consenter-keys.js";
+import type { FabricDeployment } from "../../src/program/fabric/deployment.js";
+import { genesisOf } from "../../src/program/fabric/genesis.js";
+import { LateJoins } from "../../src/program/fabric/late-joins.js";
+import { adminLocation } from "../../src/program/fabric/locations.js";
+import { migrations, removeSystemChannel } from "../../src/program/fabric/migration.js";
+import type { OrderingService } from "../../src/program/fabric/ordering.js";
+import { fabricOutputs } from "../../src/program/fabric/outputs.js";
+import { FabricRecords } from "../../src/program/fabric/records.js";
+import { Revocations } from "../../src/program/fabric/revocations.js";
+import { StateDatabases } from "../../src/program/fabric/state-databases.js";
+import { trustRequests } from "../../src/program/fabric/trust-requests.js";
+import type { DeployedNetwork, NetworkComponent, UpdateInputs } from "../../src/program/network-type.js";
+import { keptRecord } from "../../src/program/teardown.js";
 import { hasSystemChannel, systemChannelOf } from "../../src/protocols/fabric/consensus-traits.js";
 import type { Status } from "../../src/state/status.js";
 import type { FabricGenesisSettings } from "../../src/topology/fabric/changes/history/genesis-record.js";
@@ -8,7 +25,7 @@ import { fabricGenesisSettings } from "../../src/topology/fabric/changes/history
 import { formerChannels } from "../../src/topology/fabric/changes/history/known-channels.js";
 import { formerChannelsName } from "../../src/topology/fabric/changes/history/records.js";
 import { enforcedTrust } from "../../src/topology/fabric/changes/pki/enforced.js";
-import { type CaDatabase, caDatabaseName } from "../../src/topology/fabric/changes/pki/issued.js";
+import { caDatabaseName } from "../../src/topology/fabric/changes/pki/issued.js";
 import type { PkiPlan } from "../../src/topology/fabric/changes/pki/plan.js";
 import { planPki } from "../../src/topology/fabric/changes/pki/plan.js";
 import { material } from "../../src/topology/fabric/plan/material.js";
@@ -18,33 +35,15 @@ import { ordererQuorum } from "../../src/topology/fabric/plan/ordering/orderer.j
 import type { PlannedOrganization, PlanWithFabric } from "../../src/topology/fabric/plan/types.js";
 import { deployedFabric } from "../../src/topology/fabric/state/status.js";
 import type { Plan } from "../../src/topology/plan/model/plan.js";
-import type { DeploymentTarget } from "../deployment-target.js";
 import { GenesisState } from "../genesis-state.js";
-import type { DeployedNetwork, NetworkComponent, UpdateInputs } from "../network-type.js";
-import { withoutDependency } from "../outputs.js";
-import { onlyAfterAll } from "../revision.js";
-import { failRun } from "../run-error.js";
-import { keptRecord } from "../teardown.js";
 import { Channel } from "./channel.js";
-import { channelConfiguration, type OrderingService } from "./channel-configuration.js";
-import type { ChannelOrganization } from "./channel-operation.js";
-import { consenterKeys, type KeyRotation, proposeKey } from "./consenter-keys.js";
-import type { FabricDeployment } from "./deployment.js";
-import { genesisOf } from "./genesis.js";
+import { channelConfiguration } from "./channel-configuration.js";
 import { Kafka, kafkaPartitions, ZooKeeper } from "./kafka.js";
-import { LateJoins } from "./late-joins.js";
-import { adminLocation, peerServices } from "./locations.js";
-import { migrations, removeSystemChannel } from "./migration.js";
 import { Orderers, ordererEndpoints } from "./orderers.js";
 import { Organization } from "./organization.js";
-import { fabricOutputs } from "./outputs.js";
 import { Peers, peerRollout } from "./peers.js";
 import { MessagingPki } from "./pki/messaging-pki.js";
 import type { SignerContext } from "./pki/signer-issuer.js";
-import { FabricRecords } from "./records.js";
-import { CrlPublisher } from "./revocations.js";
-import { StateDatabases } from "./state-databases.js";
-import { trustRequests } from "./trust-requests.js";
 
 /**
  * A Fabric network. The constructor creates its keys and genesis record. `deployTo` creates all other resources on a
@@ -61,17 +60,18 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
   readonly #genesis: GenesisState<FabricGenesisSettings>;
   readonly #caDatabase: pulumi.Stash;
   readonly #pki: PkiPlan;
-  readonly #crls: CrlPublisher;
+  readonly #revocations: Revocations;
   readonly #databases: StateDatabases;
 
   constructor(
     name: string,
     plan: PlanWithFabric,
-    { previous, secrets, conditions }: UpdateInputs,
+    update: UpdateInputs,
     opts?: pulumi.ComponentResourceOptions,
   ) {
     super("consortium:fabric:FabricNetwork", name, {}, opts);
-    const { certificates: lifetime, failedSigners = [] } = plan.networks.fabric;
+    const { previous, mode, conditions, secretEnv: secrets = new Map() } = update;
+    const lifetime = plan.networks.fabric.certificates;
     const protect = plan.data === "keep";
     const pki = planPki(plan, previous, conditions);
     this.#plan = plan;
@@ -86,7 +86,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
     const signing: SignerContext = {
       previous,
       unavailable: conditions.unavailable,
-      failedSigners,
+      mode,
       actions: [],
     };
     const organizations = pki.organizations.map(
@@ -100,11 +100,10 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
       caDatabaseName,
       { input: { ...pki.database, certificates } },
       // Every change waits for this record, so a signer that fails has changed nothing.
-      { parent: this, protect, dependsOn: onlyAfterAll(signing.actions) },
+      { parent: this, protect, dependsOn: mode.onlyAfter(...signing.actions.map(({ result }) => result)) },
     );
-    this.#crls = new CrlPublisher(plan, previous, pki.publication, organizations);
-    this.#databases = new StateDatabases(plan, previous, organizations);
-    this.#crls.record({ parent: this });
+    this.#revocations = new Revocations(plan, update, pki.publication, organizations);
+    this.#databases = new StateDatabases(plan, update, organizations);
     this.#messaging =
       pki.messaging &&
       new MessagingPki("messaging", { ...pki.messaging, protect, lifetime }, { parent: this });
@@ -113,6 +112,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
       name,
       {
         plan,
+        mode,
         rules: fabricGenesisSettings,
         record: (desired) => pulumi.output(desired),
         bootstrap: {
@@ -131,19 +131,13 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
    * record. Resources that use the output therefore wait for that check.
    */
   afterGenesisCheck<T>(value: pulumi.Output<T>): pulumi.Output<T> {
-    // No certificate or CRL reaches a server before the state has recorded it.
-    return this.#genesis.checked(this.#caDatabase.urn.apply(() => value)).apply(async (known) => {
-      // `--target` may have skipped the record.
-      const { revoked = [] } = ((await withoutDependency(this.#caDatabase.input)) ??
-        {}) as Partial<CaDatabase>;
-      if (revoked.length === this.#plan.networks.fabric.revoked.length)
-        await this.#crls.publishBeforePreflight().catch(failRun);
-      return known;
-    });
+    // No certificate reaches a server before the state has recorded it.
+    return this.#genesis.checked(this.#caDatabase.urn.apply(() => value));
   }
 
-  checkLedgers(): Promise<void> {
-    return this.#databases.beforeUpdate();
+  async beforePreflight(): Promise<void> {
+    await this.#revocations.withNextAdmins(this.#caDatabase);
+    await this.#databases.beforeUpdate();
   }
 
   /** Creates the network's services and returns its outputs. Call it once. */
@@ -152,7 +146,13 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
     const { organizations, channels: plannedChannels } = plan.networks.fabric;
     const deployment = this.#deploymentOn(target);
     const signers = [...this.#organizations.values()];
-    const rotation = { plan, pki: this.#pki, organizations: signers, previous: this.#previous };
+    const rotation = {
+      plan,
+      pki: this.#pki,
+      organizations: signers,
+      previous: this.#previous,
+      mode: target.mode,
+    };
 
     const orderers = this.#orderers(deployment, rotation);
     const ordering = this.#orderingService(orderers, target);
@@ -160,7 +160,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
     // The peers of a new network have no channel, so they need no orderer and no revocation.
     const after =
       orderers && this.#previous.networkId !== undefined
-        ? [this.#crls.afterOrderers(orderers.healthGate, target)]
+        ? [this.#revocations.afterOrderers(orderers.healthGate, target)]
         : [];
     const peers = this.#of(organizations)
       .filter(({ planned }) => planned.peers.length > 0)
@@ -188,7 +188,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
     proposeKey(rotation, { parent: this, dependsOn: updated });
     this.#recordFormerChannels();
     const allHashes = system ? new Map([...genesisHashes, [system.name, system.genesisHash]]) : genesisHashes;
-    this.#crls.register(allHashes, { parent: this, dependsOn: updated });
+    this.#revocations.register(allHashes, { parent: this, dependsOn: updated });
 
     this.registerOutputs({});
     const outputs = fabricOutputs(

@@ -1,15 +1,15 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { gateMember, watchedQuorum } from "../../src/actions/gates/member.js";
 import type { TlsClient } from "../../src/actions/tls-over.js";
+import { ActionResource } from "../../src/program/action.js";
+import { dataDirectories } from "../../src/program/fabric/data-directories.js";
+import type { FabricDeployment, PartOptions } from "../../src/program/fabric/deployment.js";
+import { defined } from "../../src/program/outputs.js";
 import type { FabricGenesisSettings } from "../../src/topology/fabric/changes/history/genesis-record.js";
 import { kafkaQuorum } from "../../src/topology/fabric/plan/ordering/kafka/brokers.js";
 import type { Plan } from "../../src/topology/plan/model/plan.js";
 import type { PlannedQuorum } from "../../src/topology/plan/model/quorum.js";
-import { ActionResource } from "../action.js";
-import { defined } from "../outputs.js";
-import { Quorum } from "../quorum/quorum.js";
-import { dataDirectories } from "./data-directories.js";
-import type { FabricDeployment, PartOptions } from "./deployment.js";
+import { Quorum } from "../quorum.js";
 
 interface MessagingOptions extends PartOptions {
   /** The operator's certificate, if the members require one. Secret. */

@@ -1,6 +1,6 @@
 import type { Operations } from "../../src/actions/fabric/specs.js";
+import type { NetworkComponents } from "../../src/program/network-type.js";
 import { hasFabric } from "../../src/topology/fabric/plan/types.js";
-import type { NetworkComponents } from "../network-type.js";
 import { FabricNetwork } from "./fabric-network.js";
 
 /** Hyperledger Fabric. */

@@ -1,19 +1,17 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { ledgerVolumes } from "../../src/actions/fabric/ledger/ledger-volumes.js";
 import { watchedQuorum } from "../../src/actions/gates/member.js";
+import { ActionResource, runsOnce } from "../../src/program/action.js";
+import type { QuorumOptions } from "../../src/program/deployment-target.js";
+import { dataDirectories } from "../../src/program/fabric/data-directories.js";
+import type { FabricDeployment, PartOptions } from "../../src/program/fabric/deployment.js";
+import { keptRecord } from "../../src/program/teardown.js";
 import { nextEndpointRecord } from "../../src/topology/fabric/changes/history/endpoint-history.js";
 import { endpointRecordName } from "../../src/topology/fabric/changes/history/records.js";
 import { revokedIn } from "../../src/topology/fabric/changes/pki/trust.js";
 import { ordererQuorum } from "../../src/topology/fabric/plan/ordering/orderer.js";
 import type { PlannedQuorum } from "../../src/topology/plan/model/quorum.js";
-import { ActionResource, runsOnce } from "../action.js";
-import type { QuorumOptions } from "../deployment-target.js";
-import { currentMode } from "../journal.js";
-import { Quorum } from "../quorum/quorum.js";
-import { onlyAfter } from "../revision.js";
-import { keptRecord } from "../teardown.js";
-import { dataDirectories } from "./data-directories.js";
-import type { FabricDeployment, PartOptions } from "./deployment.js";
+import { Quorum } from "../quorum.js";
 
 /** The orderers of all organisations. None starts unless its ledgers agree with those of the other nodes. */
 export class Orderers extends Quorum {
@@ -27,7 +25,7 @@ export class Orderers extends Quorum {
     const { fabric } = plan.networks;
     // A recovery may have imported a state from before a revocation.
     const revoked = revokedIn(fabric, previous, fabric.revoked).filter(
-      ({ wasEnforced }) => wasEnforced || currentMode(),
+      ({ wasEnforced }) => wasEnforced || target.mode.operation,
     );
     super("consortium:fabric:Orderers", quorum, target, {
       ...options,
@@ -53,7 +51,7 @@ export function ordererEndpoints(
   keptRecord(endpointRecordName, endpoints, {
     parent,
     protect: plan.data === "keep",
-    dependsOn: onlyAfter(target.end.urn),
+    dependsOn: target.mode.onlyAfter(target.end.urn),
   });
   const orderers = plan.quorums.find(({ name }) => name === ordererQuorum);
   if (!endpoints.switched || !orderers) return [];

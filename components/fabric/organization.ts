@@ -1,12 +1,12 @@
 import * as pulumi from "@pulumi/pulumi";
+import type { OrganizationPki, OwnOrganization } from "../../src/program/fabric/organization.js";
 import type { OrganizationPkiPlan } from "../../src/topology/fabric/changes/pki/organization-plan.js";
 import type { PlannedOrganization } from "../../src/topology/fabric/plan/types.js";
 import type { IssuerContext } from "./pki/issuers.js";
-import type { OrganizationPki } from "./pki/organization-pki.js";
 import { organizationPki } from "./pki/organization-pki.js";
 
 /** An organisation whose keys this stack holds: its CAs and identities. It is also the parent of its peers. */
-export class Organization extends pulumi.ComponentResource {
+export class Organization extends pulumi.ComponentResource implements OwnOrganization {
   readonly planned: PlannedOrganization;
   readonly pki: OrganizationPki;
 

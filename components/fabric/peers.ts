@@ -1,5 +1,14 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { type DiscoverySpec, discoverySpec } from "../../src/actions/fabric/probes/discovery.js";
+import { ActionResource, runAction } from "../../src/program/action.js";
+import type { PreparedServer, QuorumOptions } from "../../src/program/deployment-target.js";
+import { dataDirectories } from "../../src/program/fabric/data-directories.js";
+import type { FabricDeployment } from "../../src/program/fabric/deployment.js";
+import { adminOf } from "../../src/program/fabric/organization.js";
+import type { StateDatabases } from "../../src/program/fabric/state-databases.js";
+import { defined } from "../../src/program/outputs.js";
+import { ChannelRollout } from "../../src/program/quorum/channel-rollout.js";
+import type { Workload } from "../../src/program/quorum/member.js";
 import { unpublishedIn } from "../../src/topology/fabric/changes/pki/publication.js";
 import { fabricAvailability } from "../../src/topology/fabric/health/availability.js";
 import { couchdbUser } from "../../src/topology/fabric/plan/couchdb.js";
@@ -7,17 +16,8 @@ import { material as materialNames } from "../../src/topology/fabric/plan/materi
 import { issuedIn } from "../../src/topology/fabric/state/pki.js";
 import type { PlannedService } from "../../src/topology/plan/model/service.js";
 import { sidecarsOf } from "../../src/topology/plan/sidecars.js";
-import { ActionResource, runAction } from "../action.js";
-import type { PreparedServer, QuorumOptions } from "../deployment-target.js";
-import { defined } from "../outputs.js";
-import { ChannelRollout } from "../quorum/channel-rollout.js";
-import type { Workload } from "../quorum/member.js";
-import { Quorum } from "../quorum/quorum.js";
-import { dataDirectories } from "./data-directories.js";
-import type { FabricDeployment } from "./deployment.js";
+import { Quorum } from "../quorum.js";
 import type { Organization } from "./organization.js";
-import { adminOf } from "./pki/organization-pki.js";
-import type { StateDatabases } from "./state-databases.js";
 
 /** The peers of one organisation, each with its CouchDB if it has one. */
 export class Peers extends Quorum {
@@ -63,7 +63,7 @@ export class Peers extends Quorum {
 /** Returns the rollout that the peers and chaincodes of all organisations share. */
 export function peerRollout(
   organizations: readonly Organization[],
-  { plan, previous, target: { network } }: FabricDeployment,
+  { plan, previous, target: { network, mode } }: FabricDeployment,
   databases: StateDatabases,
 ): ChannelRollout {
   const admins = organizations.map(({ pki }) => ({ ...adminOf(pki), tlsCa: pki.tlsCaBundle }));
@@ -72,9 +72,10 @@ export function peerRollout(
     plan,
     network,
     previous,
+    mode,
     channels: fabricAvailability.channels(plan, previous),
     // A CRL reaches the channels after the peers, and must not wait for the repair of another organisation's peer.
-    isUrgent: unpublishedIn(plan.networks.fabric, issuedIn(previous)).revocations.length > 0,
+    isUrgent: unpublishedIn(plan.networks.fabric, issuedIn(previous)).length > 0,
     checkLedgers: (peer, stage) => databases.checkPeer(peer, stage),
     readDiscovery: (peer) =>
       runAction({ action: "read-discovery", spec: discoverySpec(plan, peer), secrets }),

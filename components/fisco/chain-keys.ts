@@ -1,6 +1,8 @@
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
 import * as tls from "@pulumi/tls";
+import { type Material, requireMaterial } from "../../src/program/service/material.js";
+import { trackedKey } from "../../src/program/summary.js";
 import { curveOf, keyPem, nodeId } from "../../src/protocols/fisco/keys.js";
 import { isAir } from "../../src/protocols/fisco/release.js";
 import { accountAddress } from "../../src/protocols/fisco/transactions.js";
@@ -14,8 +16,6 @@ import {
 } from "../../src/topology/fisco/plan/certificates/planned.js";
 import { planMaterial } from "../../src/topology/fisco/plan/material.js";
 import type { FiscoPlan } from "../../src/topology/fisco/plan/types.js";
-import { type Material, requireMaterial } from "../service/material.js";
-import { trackedKey } from "../summary.js";
 
 interface ChainKeysArgs {
   readonly plan: FiscoPlan;

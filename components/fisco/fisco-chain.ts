@@ -1,5 +1,10 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { FiscoGenesisResult } from "../../src/actions/fisco/genesis-settings.js";
+import type { DeploymentTarget } from "../../src/program/deployment-target.js";
+import { Gates } from "../../src/program/gates.js";
+import type { DeployedNetwork, NetworkComponent, UpdateInputs } from "../../src/program/network-type.js";
+import type { Material } from "../../src/program/service/material.js";
+import { serviceReady } from "../../src/program/service/ready.js";
 import { summarize } from "../../src/protocols/formats/certificate-summary.js";
 import type { Status } from "../../src/state/status.js";
 import { fiscoGenesisSettings } from "../../src/topology/fisco/changes/genesis-changes.js";
@@ -21,12 +26,7 @@ import type { Networks, Plan } from "../../src/topology/plan/model/plan.js";
 import type { EnforcedTrust, TrustByLedger } from "../../src/topology/plan/monitoring/trust.js";
 import { trustId } from "../../src/topology/plan/monitoring/trust.js";
 import { externalEndpoint } from "../../src/topology/plan/placement/addresses.js";
-import type { DeploymentTarget } from "../deployment-target.js";
-import { Gates } from "../gates.js";
 import { GenesisState } from "../genesis-state.js";
-import type { DeployedNetwork, NetworkComponent } from "../network-type.js";
-import type { Material } from "../service/material.js";
-import { serviceReady } from "../service/ready.js";
 import { ChainKeys } from "./chain-keys.js";
 import { chainNodes } from "./nodes.js";
 
@@ -38,7 +38,7 @@ export function hasFisco(plan: Plan): plan is PlanWithFisco {
   return plan.networks.fisco !== undefined;
 }
 
-declare module "../network-type.js" {
+declare module "../../src/program/network-type.js" {
   interface NetworkTypeOutputs {
     /** Node ids. A node's id is its public key. */
     readonly nodeIds: pulumi.Output<Readonly<Record<string, string>>>;
@@ -65,7 +65,12 @@ export class FiscoChain extends pulumi.ComponentResource implements NetworkCompo
   readonly #keys: ChainKeys;
   readonly #previous: Status;
 
-  constructor(name: string, plan: PlanWithFisco, previous: Status, opts?: pulumi.ComponentResourceOptions) {
+  constructor(
+    name: string,
+    plan: PlanWithFisco,
+    { previous, mode }: UpdateInputs,
+    opts?: pulumi.ComponentResourceOptions,
+  ) {
     super("consortium:fisco:Chain", name, {}, opts);
     const keep = plan.data === "keep";
     const keys = new ChainKeys(
@@ -81,6 +86,7 @@ export class FiscoChain extends pulumi.ComponentResource implements NetworkCompo
       name,
       {
         plan,
+        mode,
         rules: fiscoGenesisSettings,
         record: (desired) =>
           pulumi

@@ -2,6 +2,13 @@ import * as pulumi from "@pulumi/pulumi";
 import type { SimulationSpec } from "../../src/actions/fisco/membership.js";
 import { deadlineSeconds, gateMember } from "../../src/actions/gates/member.js";
 import type { GateMember } from "../../src/actions/specs.js";
+import type { ActionCall, Inputs } from "../../src/program/action.js";
+import { ActionResource, runAction, runCheck } from "../../src/program/action.js";
+import type { DeploymentTarget, QuorumOptions } from "../../src/program/deployment-target.js";
+import { defined } from "../../src/program/outputs.js";
+import type { Material } from "../../src/program/service/material.js";
+import { reportTransactions } from "../../src/program/summary.js";
+import { keptRecord, keptRecords } from "../../src/program/teardown.js";
 import { sha256 } from "../../src/protocols/formats/sha256.js";
 import { recordName } from "../../src/state/records.js";
 import type { Status } from "../../src/state/status.js";
@@ -14,17 +21,8 @@ import { partnerNodes } from "../../src/topology/fisco/plan/partners/plan.js";
 import type { FiscoPlan } from "../../src/topology/fisco/plan/types.js";
 import { membershipName, membershipRecord } from "../../src/topology/fisco/state.js";
 import type { Plan } from "../../src/topology/plan/model/plan.js";
-import type { ActionCall, Inputs } from "../action.js";
-import { ActionResource, runAction, runCheck } from "../action.js";
-import type { DeploymentTarget, QuorumOptions } from "../deployment-target.js";
-import { heldMembers } from "../journal.js";
-import { defined } from "../outputs.js";
-import { Quorum } from "../quorum/quorum.js";
-import { onlyAfter } from "../revision.js";
-import type { Material } from "../service/material.js";
-import { contentOf } from "../service/service.js";
-import { reportTransactions } from "../summary.js";
-import { keptRecord, keptRecords } from "../teardown.js";
+import { contentOf } from "../docker/container.js";
+import { Quorum } from "../quorum.js";
 import type { ChainKeys } from "./chain-keys.js";
 
 export interface ChainNodesArgs {
@@ -66,7 +64,7 @@ export function chainNodes(
   const { healthGate } = new Sealers(chain, { parent, after: [recorded] });
   const membership = consensusMembership(chain, simulation, {
     parent,
-    dependsOn: onlyAfter(healthGate.result),
+    dependsOn: target.mode.onlyAfter(healthGate.result),
   });
   const kept = { parent, protect: plan.data === "keep", dependsOn: [membership] };
   keptRecord(recordName(membershipRecord, "fisco"), { completed: true }, kept);
@@ -224,7 +222,7 @@ function preparation(chain: Chain): ActionCall {
  * @param opts must record no dependency, so that the action's result stays in the state when a server or all workloads are removed
  */
 function consensusMembership(
-  { plan, fisco, keys, update, desired, simulated, secrets }: Chain,
+  { plan, fisco, keys, target, update, desired, simulated, secrets }: Chain,
   simulation: pulumi.ResourceHook[],
   opts: pulumi.CustomResourceOptions,
 ): pulumi.Resource {
@@ -235,7 +233,7 @@ function consensusMembership(
       await runCheck({ action: "fisco:ConsensusMembership", spec: desired, secrets });
   };
   // Held nodes keep their files, so the phase has not reached them.
-  const caRotation = heldMembers().length > 0 ? update.completed?.caRotation : fisco.caRotation;
+  const caRotation = target.mode.held.length > 0 ? update.completed?.caRotation : fisco.caRotation;
   const spec = {
     ...desired,
     revision: update.record.revision,

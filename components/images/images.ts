@@ -1,16 +1,16 @@
 import * as docker from "@pulumi/docker";
 import * as pulumi from "@pulumi/pulumi";
 import { loadImageSpec, pushImagesSpec, type RegistryEndpoint } from "../../src/actions/images/specs.js";
+import { ActionResource } from "../../src/program/action.js";
+import { buildSpec } from "../../src/program/builds.js";
+import type { NetworkIdentity } from "../../src/program/network-identity.js";
+import { defined } from "../../src/program/outputs.js";
+import type { Material } from "../../src/program/service/material.js";
 import type { BuiltImage, ResolvedImage } from "../../src/topology/plan/images/catalogue.js";
 import { imageResourceName } from "../../src/topology/plan/images/delivery-name.js";
 import type { PlannedService } from "../../src/topology/plan/model/service.js";
-import { ActionResource } from "../action.js";
-import type { NetworkIdentity } from "../network-identity.js";
-import { defined } from "../outputs.js";
+import { createContainer, dataVolumes, describeContainer } from "../docker/container.js";
 import type { Server } from "../server/server.js";
-import type { Material } from "../service/material.js";
-import { createContainer, dataVolumes, describeContainer } from "../service/service.js";
-import { buildSpec } from "./builds.js";
 import type { RegistryAccess } from "./registry.js";
 
 /** The stack's own registry and its credentials. */

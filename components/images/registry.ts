@@ -2,12 +2,12 @@ import { isIP } from "node:net";
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
 import { hashSync } from "bcryptjs";
+import type { Material } from "../../src/program/service/material.js";
 import { sha256 } from "../../src/protocols/formats/sha256.js";
 import { registryMaterial, registryUsername } from "../../src/topology/plan/images/registry.js";
 import type { Lifetime } from "../../src/topology/plan/model/lifetime.js";
 import type { PlannedService } from "../../src/topology/plan/model/service.js";
 import { CertificateAuthority, profiles } from "../pki/certificate-authority.js";
-import type { Material } from "../service/material.js";
 
 export interface RegistryAccessArgs {
   /** The planned registry. Its address is included in its certificate. */

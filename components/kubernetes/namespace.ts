@@ -2,16 +2,16 @@ import type * as command from "@pulumi/command";
 import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import type { NamespaceSpec } from "../../src/actions/kubernetes/namespace.js";
+import { commandOnDelete } from "../../src/program/action.js";
+import type { Mode } from "../../src/program/mode.js";
+import type { NetworkIdentity } from "../../src/program/network-identity.js";
+import { type WithTeardown, withTeardown } from "../../src/program/teardown.js";
 import { labelKey } from "../../src/runtime/stored-names.js";
 import { actionCommand } from "../../src/state/actions.js";
 import { fieldManager } from "../../src/topology/plan/kubernetes/as-applied.js";
 import { metadataOf, namespaceLabels } from "../../src/topology/plan/kubernetes/objects.js";
 import { merged } from "../../src/topology/plan/kubernetes/pods.js";
 import type { ClusterPlan } from "../../src/topology/plan/model/plan.js";
-import { commandOnDelete } from "../action.js";
-import type { NetworkIdentity } from "../network-identity.js";
-import { onlyAfter } from "../revision.js";
-import { type WithTeardown, withTeardown } from "../teardown.js";
 
 /** Server-side apply annotations that let the stack file override manual changes. */
 const serverSideApply = { "pulumi.com/patchForce": "true", "pulumi.com/patchFieldManager": fieldManager };
@@ -34,10 +34,12 @@ export class Namespace extends pulumi.ComponentResource {
     plan: ClusterPlan,
     network: NetworkIdentity,
     {
+      mode,
       checked,
       recorded,
       claimHooks,
     }: {
+      readonly mode: Mode;
       readonly checked: pulumi.Resource;
       readonly recorded: pulumi.Resource;
       readonly claimHooks: pulumi.ResourceHookBinding;
@@ -101,9 +103,9 @@ export class Namespace extends pulumi.ComponentResource {
       {
         parent: this,
         hooks: claimHooks,
-        dependsOn: Promise.all(created.map(({ id }) => onlyAfter(id))).then<pulumi.Resource[], never>(() => [
-          recorded,
-        ]),
+        dependsOn: mode
+          .onlyAfter(...created.map(({ id }) => id))
+          .then<pulumi.Resource[], never>(() => [recorded]),
       },
     );
     this.withTeardown = withTeardown(plan, this.claim);

@@ -1,11 +1,11 @@
 import * as k8s from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
+import { defined } from "../../src/program/outputs.js";
+import type { Material } from "../../src/program/service/material.js";
 import { operationsClient } from "../../src/runtime/kubernetes/operations-port.js";
 import { leafLifetime } from "../../src/topology/networks.js";
 import type { ClusterPlan } from "../../src/topology/plan/model/plan.js";
-import { defined } from "../outputs.js";
 import { CertificateAuthority } from "../pki/certificate-authority.js";
-import type { Material } from "../service/material.js";
 import type { Namespace } from "./namespace.js";
 
 /**

@@ -1,5 +1,8 @@
 import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
+import { withoutDependency } from "../../src/program/outputs.js";
+import { type Material, requireMaterial, secretEnvDigest } from "../../src/program/service/material.js";
+import { changes } from "../../src/program/summary.js";
 import { sha256 } from "../../src/protocols/formats/sha256.js";
 import { objectName } from "../../src/runtime/kubernetes/names.js";
 import type { StoredWorkload } from "../../src/state/workloads.js";
@@ -9,17 +12,15 @@ import type { PlannedPod } from "../../src/topology/plan/kubernetes/pods.js";
 import { policySpec, serviceSpec } from "../../src/topology/plan/kubernetes/traffic.js";
 import { claimSpec, type PodImages, podSpec } from "../../src/topology/plan/kubernetes/workloads.js";
 import type { ClusterPlan } from "../../src/topology/plan/model/plan.js";
-import { heldMembers } from "../journal.js";
-import { withoutDependency } from "../outputs.js";
-import { type Material, requireMaterial, secretEnvDigest } from "../service/material.js";
-import { contentOf } from "../service/service.js";
-import { changes } from "../summary.js";
+import { contentOf } from "../docker/container.js";
 import type { Namespace } from "./namespace.js";
 
 /** Context shared by all pods of a stack. */
 export interface PodContext {
   /** The hooks that silence a member before its pod is replaced. */
   readonly silence: readonly pulumi.ResourceHook[];
+  /** The members that the update leaves unchanged. */
+  readonly held: readonly string[];
   readonly plan: ClusterPlan;
   readonly namespace: Namespace;
   readonly images: PodImages;
@@ -44,7 +45,7 @@ export interface DescribedPod {
 
 /** Describes a pod. @param options resource options of its PersistentVolumeClaims */
 export function describePod(
-  { plan, namespace, images, secretEnv, operations, secrets, stored }: PodContext,
+  { plan, namespace, images, secretEnv, operations, secrets, stored, held }: PodContext,
   pod: PlannedPod,
   material: Material,
   options: { readonly parent: pulumi.Resource; readonly hooks?: pulumi.ResourceHookBinding },
@@ -100,8 +101,7 @@ export function describePod(
   void withoutDependency(hash).then((known) => {
     const running = stored.get(pod.name)?.spec;
     if (running === undefined) for (const { name } of services) changes.created.add(name);
-    else if (running !== known && !heldMembers().includes(pod.main.name))
-      changes.restarted.add(pod.main.name);
+    else if (running !== known && !held.includes(pod.main.name)) changes.restarted.add(pod.main.name);
   });
   const metadata = namespace.metadata(pod.name, pod.labels);
   return {

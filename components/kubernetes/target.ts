@@ -4,6 +4,25 @@ import * as random from "@pulumi/random";
 import { serverOf } from "../../src/actions/gates/member.js";
 import { clusterCheckSpec } from "../../src/actions/kubernetes/preflight/spec.js";
 import { partnerCheckSpec } from "../../src/actions/partners.js";
+import { ActionResource } from "../../src/program/action.js";
+import type {
+  DeploymentTarget,
+  DeploymentTargetArgs,
+  PreparedServer,
+  QuorumHost,
+  QuorumOptions,
+  ServiceOptions,
+  StateParent,
+} from "../../src/program/deployment-target.js";
+import { Gates } from "../../src/program/gates.js";
+import type { Mode } from "../../src/program/mode.js";
+import type { NetworkIdentity } from "../../src/program/network-identity.js";
+import { refuseReplacement } from "../../src/program/previous-state.js";
+import type { DescribeMember, Workload } from "../../src/program/quorum/member.js";
+import type { RegistryLogin } from "../../src/program/service/connection.js";
+import { silenceHooks } from "../../src/program/service/silence.js";
+import { changes, keyComponents } from "../../src/program/summary.js";
+import { dataCheck, type WithTeardown } from "../../src/program/teardown.js";
 import { endpoint } from "../../src/runtime/endpoint.js";
 import { objectName } from "../../src/runtime/kubernetes/names.js";
 import { resources } from "../../src/runtime/kubernetes/paths.js";
@@ -24,30 +43,13 @@ import {
 import type { ClusterPlan } from "../../src/topology/plan/model/plan.js";
 import type { PlannedService } from "../../src/topology/plan/model/service.js";
 import type { TlsFiles } from "../../src/topology/plan/monitoring/types.js";
-import { ActionResource } from "../action.js";
-import type {
-  DeploymentTarget,
-  DeploymentTargetArgs,
-  PreparedServer,
-  QuorumHost,
-  QuorumOptions,
-  ServiceOptions,
-  StateParent,
-} from "../deployment-target.js";
-import { Gates } from "../gates.js";
-import type { NetworkIdentity } from "../network-identity.js";
-import { refuseReplacement } from "../previous-state.js";
-import type { DescribeMember, Workload } from "../quorum/member.js";
-import type { RegistryLogin } from "../server/server.js";
-import { silenceHooks } from "../service/silence.js";
-import { changes, keyComponents } from "../summary.js";
-import { dataCheck, type WithTeardown } from "../teardown.js";
 import { Namespace, notAwaited } from "./namespace.js";
 import { createOperationsClient } from "./operations-client.js";
 import { describePod, type PodContext } from "./pod.js";
 
 /** The deployment target for a Kubernetes namespace. It needs no Kubernetes operator and defines no CRDs. */
 export class KubernetesTarget implements DeploymentTarget {
+  readonly mode: Mode;
   readonly network: NetworkIdentity;
   readonly end: pulumi.Resource;
   readonly withTeardown: WithTeardown;
@@ -60,9 +62,10 @@ export class KubernetesTarget implements DeploymentTarget {
 
   constructor(
     plan: ClusterPlan,
-    { stack, secretEnv, afterGenesisCheck, revision }: DeploymentTargetArgs,
+    { stack, secretEnv, beforePreflight, afterPreflight }: DeploymentTargetArgs,
     { name, parent }: StateParent,
   ) {
+    this.mode = stack.mode;
     this.#previous = stack.previous;
     this.#partnerCheck = partnerCheckSpec(stack.plan);
     const options = parent ? { parent } : {};
@@ -72,7 +75,7 @@ export class KubernetesTarget implements DeploymentTarget {
       { ...options, protect: plan.data === "keep" },
     ).hex;
     const images = resolvedImages(stack.images, stack.login);
-    const input = afterGenesisCheck(id).apply((network) =>
+    const input = beforePreflight(id).apply((network) =>
       clusterCheckSpec(plan, images, network, stack.previous),
     );
     const checked = new ActionResource(
@@ -93,8 +96,9 @@ export class KubernetesTarget implements DeploymentTarget {
       plan,
       this.network,
       {
+        mode: stack.mode,
         checked,
-        recorded: revision(id, checked.result),
+        recorded: afterPreflight(id, checked.result),
         claimHooks: refuseReplacement(name, stack.previous),
       },
       options,
@@ -109,6 +113,7 @@ export class KubernetesTarget implements DeploymentTarget {
     );
     this.#context = {
       silence,
+      held: stack.mode.held,
       plan,
       namespace,
       images,
@@ -183,9 +188,10 @@ export class KubernetesTarget implements DeploymentTarget {
   }
 
   quorumHost(options: QuorumOptions): QuorumHost {
-    const { network, withTeardown } = this;
+    const { mode, network, withTeardown } = this;
     const { namespace } = this.#context;
     return {
+      mode,
       network,
       withTeardown,
       previous: this.#previous,

@@ -1,5 +1,9 @@
 import { isIP } from "node:net";
 import * as pulumi from "@pulumi/pulumi";
+import { ActionResource } from "../../src/program/action.js";
+import type { MonitoringArgs } from "../../src/program/networks.js";
+import { serviceReady } from "../../src/program/service/ready.js";
+import type { MonitoringOutputs } from "../../src/program/stack-outputs.js";
 import { sha256 } from "../../src/protocols/formats/sha256.js";
 import { readBundled } from "../../src/runtime/checkout.js";
 import { localAddress } from "../../src/runtime/host.js";
@@ -7,37 +11,15 @@ import { asHost } from "../../src/runtime/pod.js";
 import { monitoringType } from "../../src/state/component.js";
 import { warningDays } from "../../src/topology/health/drift/certificates.js";
 import { leafLifetime } from "../../src/topology/networks.js";
-import type { Plan } from "../../src/topology/plan/model/plan.js";
 import { withAlertmanagerDefaults } from "../../src/topology/plan/monitoring/alertmanager.js";
 import { monitoringPhase } from "../../src/topology/plan/monitoring/roles.js";
 import { monitoringMaterial } from "../../src/topology/plan/monitoring/service-parts.js";
-import type { EnforcedTrust, TrustByLedger } from "../../src/topology/plan/monitoring/trust.js";
 import type { MonitoredCertificate, TlsFiles } from "../../src/topology/plan/monitoring/types.js";
-import { ActionResource } from "../action.js";
-import type { DeploymentTarget } from "../deployment-target.js";
 import { CertificateAuthority, type LeafArgs, profiles } from "../pki/certificate-authority.js";
-import type { Material } from "../service/material.js";
-import { serviceReady } from "../service/ready.js";
-
-export interface MonitoringArgs {
-  readonly plan: Plan;
-  readonly target: DeploymentTarget;
-  /** The networks' material, which has the client certificates of the probes. */
-  readonly material: Material;
-  /** The networks' certificates: expiry by name, ISO 8601. */
-  readonly certificates: pulumi.Output<Readonly<Record<string, string>>>;
-  readonly trust: TrustByLedger<EnforcedTrust>;
-  /** The user's `alertmanager.yml`. Secret. */
-  readonly alertmanagerConfig: string | undefined;
-  /** The networks. Monitoring changes after them, so it never expects a node that does not run yet. */
-  readonly after: readonly pulumi.Resource[];
-}
 
 /** The exporters with their own CA, and Prometheus with Alertmanager or the objects for the Prometheus Operator. */
-export class Monitoring extends pulumi.ComponentResource {
-  /** The certificate and key with which Prometheus scrapes the exporters, as PEM. Secret. */
+export class Monitoring extends pulumi.ComponentResource implements MonitoringOutputs {
   readonly client: pulumi.Output<TlsFiles>;
-  /** Expiry by name of the networks' certificates and of its own. */
   readonly certificates: pulumi.Output<Readonly<Record<string, string>>>;
 
   constructor(name: string, args: MonitoringArgs, opts?: pulumi.ComponentResourceOptions) {

@@ -1,48 +1,17 @@
 import { createPrivateKey, X509Certificate } from "node:crypto";
 import * as pulumi from "@pulumi/pulumi";
 import * as tls from "@pulumi/tls";
+import { withStateCheck } from "../../src/program/action.js";
+import { leafCertificates } from "../../src/program/certificates.js";
+import { defined } from "../../src/program/outputs.js";
+import { runError } from "../../src/program/run-error.js";
+import { trackedKey } from "../../src/program/summary.js";
 import { summarize } from "../../src/protocols/formats/certificate-summary.js";
 import { isUnknownAddress } from "../../src/protocols/formats/ipv4.js";
-import { clockFailSeconds } from "../../src/runtime/clock.js";
 import type { Lifetime } from "../../src/topology/plan/model/lifetime.js";
 import { keyResource } from "../../src/topology/plan/model/material.js";
-import { requireCurrentState, withStateCheck } from "../action.js";
-import { defined, withoutDependency } from "../outputs.js";
-import { failRun, runError } from "../run-error.js";
-import { trackedKey } from "../summary.js";
 
 const p256 = { algorithm: "ECDSA", ecdsaCurve: "P256" };
-
-/** The leaf certificates that have been registered, PEM, by resource name. */
-const leafCertificates = new Map<string, pulumi.Output<string>>();
-
-/**
- * Refuses to deploy a certificate that a machine whose clock was ahead has issued. No node or client would accept it.
- * @throws pulumi.RunError with the command that issues it again
- */
-export async function refusePrematureCertificates(): Promise<void> {
-  if (pulumi.runtime.isDryRun() || !pulumi.runtime.hasEngine()) return;
-  const dates = await Promise.all(
-    [...leafCertificates].map(async ([resource, output]) => {
-      const pem = await withoutDependency(output);
-      return { resource, notBefore: pem ? new X509Certificate(pem).validFrom : "" };
-    }),
-  );
-  const premature = dates.filter(
-    ({ notBefore }) => Date.parse(notBefore) > Date.now() + clockFailSeconds * 1000,
-  );
-  if (premature.length === 0) return;
-  await requireCurrentState().catch(failRun);
-  throw runError(
-    [
-      "these certificates are not valid yet, because the clock of the machine that issued them was ahead. No node was changed",
-      ...premature.map(
-        ({ resource, notBefore }) => `  ${resource}: valid from ${new Date(notBefore).toISOString()}`,
-      ),
-      `Next: pulumi up ${premature.map(({ resource }) => `--replace '**::${resource}'`).join(" ")} --stack ${pulumi.getStack()}`,
-    ].join("\n"),
-  );
-}
 
 /** The subject and settings of a CA. */
 export interface CertificateAuthorityArgs {

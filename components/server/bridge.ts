@@ -1,10 +1,10 @@
 import * as docker from "@pulumi/docker";
 import type * as pulumi from "@pulumi/pulumi";
+import type { NetworkIdentity } from "../../src/program/network-identity.js";
 import { gatewayOf } from "../../src/protocols/formats/ipv4.js";
 import { labelKey } from "../../src/runtime/stored-names.js";
 import { bridgeResource } from "../../src/topology/changes/summary/workloads.js";
 import type { PlannedBridge } from "../../src/topology/plan/model/server.js";
-import type { NetworkIdentity } from "../network-identity.js";
 import type { Server } from "./server.js";
 
 /**

@@ -4,23 +4,15 @@ import * as pulumi from "@pulumi/pulumi";
 import { actionServer } from "../../src/actions/gates/member.js";
 import type { PrepareServerSpec } from "../../src/actions/server/prepare.js";
 import type { Tier } from "../../src/config/enums.js";
+import { ActionResource, commandOnDelete, runCheck, withStateCheck } from "../../src/program/action.js";
+import type { NetworkIdentity } from "../../src/program/network-identity.js";
+import { withoutDependency } from "../../src/program/outputs.js";
+import { dockerHost, dockerSshOptions, type RegistryLogin } from "../../src/program/service/connection.js";
+import type { WithTeardown } from "../../src/program/teardown.js";
 import type { Host } from "../../src/runtime/host.js";
 import type { MirrorCa } from "../../src/topology/plan/context.js";
 import type { PlannedServer } from "../../src/topology/plan/model/server.js";
-import { ActionResource, commandOnDelete, runCheck, withStateCheck } from "../action.js";
-import type { NetworkIdentity } from "../network-identity.js";
-import { withoutDependency } from "../outputs.js";
-import type { WithTeardown } from "../teardown.js";
-import { dockerHost, dockerSshOptions } from "./connection.js";
 import { prepareScript } from "./prepare-script.js";
-
-/** Registry credentials in the Docker client's format. */
-export interface RegistryLogin {
-  /** `host:port` as written in image references. */
-  readonly address: string;
-  readonly username: string;
-  readonly password: pulumi.Input<string>;
-}
 
 export interface ServerArgs {
   readonly server: PlannedServer;

@@ -1,12 +1,12 @@
 import type * as command from "@pulumi/command";
 import type * as pulumi from "@pulumi/pulumi";
 import { actionServer } from "../../src/actions/gates/member.js";
+import { commandOnDelete } from "../../src/program/action.js";
+import type { NetworkIdentity } from "../../src/program/network-identity.js";
 import type { Host, SshHost } from "../../src/runtime/host.js";
 import type { Status } from "../../src/state/status.js";
 import type { ResolvedImage } from "../../src/topology/plan/images/catalogue.js";
 import type { Plan } from "../../src/topology/plan/model/plan.js";
-import { commandOnDelete } from "../action.js";
-import type { NetworkIdentity } from "../network-identity.js";
 
 export interface TeardownArgs {
   readonly plan: Plan;

@@ -1,4 +1,4 @@
-import type { NetworkComponents } from "../network-type.js";
+import type { NetworkComponents } from "../../src/program/network-type.js";
 import { hasWefe, WefeFederation } from "./federation.js";
 
 /** The components of a WeFe federation. */

@@ -179,7 +179,6 @@ src/operations/power/restart.ts:
 
 src/operations/power/rolling-restart.ts:
   - call: mayRestart(
-    nth: 1
     instead: '{ ok: true, warnings: [] }'
     test: src/operations/power/rolling-restart.test.ts
     title: the restart plan lists
@@ -197,7 +196,7 @@ src/operations/power/rolling-restart.ts:
   - call: checkStart(
     test: test/operations/fabric-start.test.ts
     title: are not restarted
-  - call: waitUntilDispensable(
+  - call: waitUntilMayStop(
     test: test/operations/restart.test.ts
     title: service restart .* stops no further peer
   - call: guard.before(
@@ -218,11 +217,6 @@ src/operations/power/rolling-restart.ts:
   - call: waitUntilRecovered(
     test: test/operations/backup.test.ts
     title: no other node stops after one has failed
-  - call: mayRestart(
-    nth: 2
-    instead: '{ ok: true }'
-    test: test/operations/unsafe.test.ts
-    title: another one fails after the confirmation
 
 src/operations/power/start.ts:
   - call: startGuards(
@@ -890,44 +884,96 @@ src/operations/fabric/start-guard.ts:
     test: test/operations/unsafe.test.ts
     title: stops the orderers again
 
-components/previous-state.ts:
+src/operations/fabric/publish-revocations.ts:
+  - call: refuseStaleComparison(
+    test: test/operations/publish.test.ts
+    title: a stale state
+  - call: mistakenEntries(
+    instead: '[]'
+    test: test/operations/publish.test.ts
+    title: the key of another identity
+
+src/actions/fabric/revocations.ts:
+  - call: nodesInUse(
+    instead: '[]'
+    test: test/operations/publish.test.ts
+    title: a key that is in use
+  - call: signingRevocations(
+    instead: '[]'
+    test: test/operations/publish.test.ts
+    title: a key that is in use
+
+src/actions/gates/may-stop.ts:
+  - call: waitForQuorum(
+    test: test/operations/unsafe.test.ts
+    title: another one fails after the confirmation
+  - call: waitUntilDispensable(
+    instead: '[]'
+    test: test/operations/restart.test.ts
+    title: service restart .* stops no further peer
+
+src/program/previous-state.ts:
   - call: requireFormat(
     test: test/resources/unsafe.test.ts
     title: a later release has written
 
-components/stack.ts:
-  - call: refuseUnfinishedDestroy(
+src/program/update.ts:
+  - call: noUnfinishedDestroy(
     test: test/resources/unsafe.test.ts
     title: a destroy is unfinished
-  - call: obeyJournal(
-    instead: undefined
+  - call: noUnfinishedOperation(
     test: test/resources/unsafe.test.ts
     title: a restore is unfinished
-  - call: refuseOldOpenSsh(
+  - call: programMatchesOperation(
+    test: test/resources/unsafe.test.ts
+    title: a recovery would deploy
+  - call: openSshIsRecent(
     test: test/resources/unsafe.test.ts
     title: cannot pin host keys
-  - call: checkBeforeChanges(
+  - call: stateIsCurrent(
     test: test/resources/unsafe.test.ts
     title: the state is stale
-  - call: if (leased
+  - call: changesAreAllowed(
+    instead: stack
     test: test/resources/unsafe.test.ts
-    title: another operator holds the lease
-  - call: throwOnErrors(stack, reconciled.findings)
+    title: downgrade the orderers
+  - call: publishRevocations(
+    test: test/resources/unsafe.test.ts
+    title: is published before the signers
+  - call: nameWorkingKeys(
+    instead: undefined
+    test: test/resources/unsafe.test.ts
+    title: is named if the update stops
+  - call: signersRespond(
+    test: test/resources/unsafe.test.ts
+    title: a signer is unavailable
+  - call: machinesAreKept(
+    test: test/resources/unsafe.test.ts
+    title: a removed server has a machine
+  - call: noUntrackedContainers(
+    test: test/resources/unsafe.test.ts
+    title: finishes untracked-containers
+  - call: network.beforePreflight?.(
+    test: test/resources/state-database.test.ts
+    title: ledger is read before
+
+src/program/stack.ts:
+  - call: updateRefusals(
+    instead: '[]'
+    test: test/resources/configuration.test.ts
+    title: an update refuses a plain secret
+
+src/program/checks.ts:
+  - call: throwOnErrors(plan.stack, findings)
+    nth: 1
     test: test/resources/unsafe.test.ts
     title: downgrade the orderers
   - call: droppedMachines(
     instead: '[]'
     test: test/resources/unsafe.test.ts
     title: would delete a machine
-  - call: requireSigners(
-    instead: '{}'
-    test: test/resources/unsafe.test.ts
-    title: a signer is unavailable
-  - call: untrackedRefusal(
-    test: test/resources/unsafe.test.ts
-    title: finishes untracked-containers
 
-components/revision.ts:
+src/program/revision.ts:
   - call: 'runCheck({ action: "check-revision"'
     test: test/resources/unsafe.test.ts
     title: finishes check-revision
@@ -947,7 +993,7 @@ components/revision.ts:
     test: test/resources/unsafe.test.ts
     title: checks the lease again
 
-components/teardown.ts:
+src/program/teardown.ts:
   - call: refuseReplacement(
     instead: '{}'
     test: test/resources/unsafe.test.ts
@@ -962,7 +1008,7 @@ components/docker/target.ts:
     test: test/resources/unsafe.test.ts
     title: finishes engine-preflight
 
-components/machines/guard.ts:
+src/program/machines/guard.ts:
   - call: checkLease(
     test: test/resources/unsafe.test.ts
     title: machine is never replaced
@@ -973,7 +1019,7 @@ components/machines/guard.ts:
     test: test/resources/unsafe.test.ts
     title: machine is never replaced
 
-components/quorum/quorum.ts:
+components/quorum.ts:
   - call: checks.beforeCreation(
     instead: '[]'
     test: test/resources/unsafe.test.ts
@@ -985,7 +1031,7 @@ components/quorum/quorum.ts:
     test: test/resources/unsafe.test.ts
     title: finishes start-check
 
-components/quorum/rolling-update.ts:
+src/program/quorum/rolling-update.ts:
   - call: checks.requireHealthy(
     test: test/resources/unsafe.test.ts
     title: finishes health-check
@@ -1011,17 +1057,12 @@ components/quorum/rolling-update.ts:
     title: finishes quorum-check orderer0
   - call: channels?.beforeStop(
     test: test/resources/unsafe.test.ts
-    title: finishes availability-check
+    title: finishes quorum-check peer0
   - call: channels.afterStart(
     test: test/resources/unsafe.test.ts
     title: finishes await-discovery
 
-components/networks.ts:
-  - call: network.checkLedgers?.(
-    test: test/resources/state-database.test.ts
-    title: ledger is read before
-
-components/service/data-guard.ts:
+src/program/service/data-guard.ts:
   - call: 'runCheck({ action: "data-loss-check"'
     test: test/resources/lost-volumes.test.ts
     title: the markers are checked
@@ -1029,18 +1070,18 @@ components/service/data-guard.ts:
     test: test/resources/lost-volumes.test.ts
     title: its loss is marked
 
-components/action.ts:
+src/program/action.ts:
   - call: withStateCheck(
     instead: opts.hooks
     test: test/resources/stale-state.test.ts
     title: runs before revision is created
 
-components/fabric/consenter-keys.ts:
+src/program/fabric/consenter-keys.ts:
   - call: runCheck(submit)
     test: test/resources/hooks.test.ts
     title: new key is recorded as deployed first
 
-components/quorum/channel-rollout.ts:
+src/program/quorum/channel-rollout.ts:
   - call: this.#args.checkLedgers(name
-    test: components/quorum/channel-rollout.test.ts
+    test: src/program/quorum/channel-rollout.test.ts
     title: fails the update if its ledgers

@@ -12,7 +12,7 @@ import type { Action } from "./action.js";
 import type { CopiedVolume } from "./copy-volume.js";
 import { copyVolume, dockerVolume } from "./copy-volume.js";
 import { runContainerAction } from "./gates/container-action.js";
-import { waitUntilStoppable } from "./gates/quorum-check.js";
+import { waitUntilMayStop } from "./gates/may-stop.js";
 import { stopIfPresent } from "./gates/stop-member.js";
 import { volumeState } from "./records/bootstrap-marker.js";
 import { createUpLease, withLease } from "./records/lease.js";
@@ -73,7 +73,7 @@ export const moveVolumes: Action<MoveSpec> = {
         try {
           const copies = await planCopies(spec, connections);
           if (copies.length === 0) return;
-          await waitUntilStoppable(quorum, member, runtime);
+          await waitUntilMayStop({ service: member, quorum }, runtime);
           for (const part of parts)
             if ((await stopIfPresent({ ...part, server }, connections)).state === "stopped")
               stopped.unshift(part);

@@ -14,8 +14,6 @@ export interface SignerCheck {
   readonly findings: readonly Finding[];
   /** The common names of the CAs and admins whose keys cannot sign now. */
   readonly unavailable: readonly string[];
-  /** Set if there may be revocations that do not need the failed signers: the plan that publishes them. */
-  readonly revoking?: Plan;
 }
 
 /** The actions and checks of a network type. */

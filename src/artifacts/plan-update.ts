@@ -1,9 +1,9 @@
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { type Finding, hasErrors } from "../config/findings.js";
-import { fileFallbacks, type LoadedSettings, type LoadedStack, throwOnErrors } from "../config/load.js";
+import type { Finding } from "../config/findings.js";
+import { type LoadedSettings, type LoadedStack, throwOnErrors } from "../config/load.js";
 import type { Status } from "../state/status.js";
-import { checkChanges, networkHistory, servingBuilds } from "../topology/changes/deployed.js";
+import { networkHistory } from "../topology/changes/deployed.js";
 import { networkTypes } from "../topology/networks.js";
 import type { PackageDepth, Packages } from "../topology/plan/context.js";
 import {
@@ -80,50 +80,6 @@ export async function planUpdate(
     packages,
     warnings: [...findings, ...imageFindings],
   };
-}
-
-/**
- * Plans without sources and image archives, so that a mistake in them does not keep a stolen key valid. The
- * images are placeholders, so the update must end before its preflight.
- * @returns undefined if no revocation is pending, or the stack file itself is invalid
- */
-export async function planWithoutArtifacts(
-  loaded: LoadedStack,
-  directory: string,
-  previous: Status,
-): Promise<Awaited<ReturnType<typeof planUpdate>> | undefined> {
-  const imageIds = servingBuilds({}, previous);
-  const history = { imageIds, ...networkHistory(previous) };
-  const candidates = [];
-  for (const one of fileFallbacks(loaded, previous.settings?.settings)) {
-    const { valid, packages } = await checkWithPackages(one, directory, "package", history);
-    if (valid && hasPendingRevocations(valid.plan, previous)) candidates.push({ ...valid, packages });
-  }
-  const valid = candidates.find((one) => !hasErrors(revocationObstacles(one, previous))) ?? candidates[0];
-  if (!valid) return undefined;
-  const images = neededImages(valid.plan).map(({ name, servers }) => ({
-    kind: "reference" as const,
-    name,
-    reference: "consortium.invalid/unresolved",
-    servers: servers.map((server) => server.name),
-  }));
-  const unread = { sources: {}, sourceFiles: {}, missing: [], warnings: [] };
-  return { ...valid, ...unread, written: valid.settings, images, imageIds };
-}
-
-/** Checks whether an update would publish revocations before its preflight. */
-export function hasPendingRevocations(plan: Plan, previous: Status): boolean {
-  return networkTypes.some((network) => network.certificates?.hasPendingRevocations?.(plan, previous));
-}
-
-/** Returns the findings about an update's changes if a revocation depends on that update, and otherwise none. */
-export function revocationObstacles(
-  { settings, plan }: { readonly settings: LoadedSettings; readonly plan: Plan },
-  previous: Status,
-): readonly Finding[] {
-  return hasPendingRevocations(plan, previous)
-    ? checkChanges(settings, plan, previous, new Date()).findings
-    : [];
 }
 
 /** Returns the deployed IDs of the images that cannot be read. An edited source gets another ID, as it would in an update. */

@@ -43,7 +43,12 @@ interface Registration {
 }
 
 /** Registers a command and adds the common options that its declaration requires. */
-export function register(parent: Command, declared: AnyCommand, registration: Registration): void {
+export function register(
+  parent: Command,
+  declared: AnyCommand,
+  registration: Registration,
+  siblings: readonly AnyCommand[] = [],
+): void {
   const { name, summary, description = `${summary}.`, details = "" } = declared;
   const command = parent
     .command(name)
@@ -55,7 +60,8 @@ export function register(parent: Command, declared: AnyCommand, registration: Re
     .addHelpText("after", typeof details === "string" ? details : details(registration.audited));
   if ("subcommands" in declared) {
     command.helpCommand(false);
-    for (const subcommand of declared.subcommands) register(command, subcommand, registration);
+    for (const subcommand of declared.subcommands)
+      register(command, subcommand, registration, declared.subcommands);
     return;
   }
   if (declared.needs !== "nothing") {
@@ -71,10 +77,15 @@ export function register(parent: Command, declared: AnyCommand, registration: Re
   if (declared.dryRun)
     command.option("--dry-run", declared.dryRun).option("--yes", "never prompt for confirmation");
   if (declared.json) command.option("--json", declared.json);
-  const auditName = auditNameOf(declared, parent.parent ? parent.name() : undefined);
+  const run = (one: CliCommand<never>, options: CommonOptions, args: readonly never[]): Promise<number> => {
+    const runSibling = (sibling: string) =>
+      run(siblings.find(({ name }) => name === sibling) as CliCommand<never>, { ...options, yes: true }, []);
+    const auditName = auditNameOf(one, parent.parent ? parent.name() : undefined);
+    return execute(one, auditName, { options, args, early: registration.early, runSibling });
+  };
   command.action(async () => {
     try {
-      const work = () => execute(declared, auditName, command, registration.early);
+      const work = () => run(declared, command.opts(), command.processedArgs as never[]);
       registration.finish(await withSharedLogins(declared, work));
     } catch (error) {
       throw explainSystemError(error);
@@ -124,15 +135,20 @@ function auditNameOf({ name, auditName }: CliCommand<never>, parent: string | un
   return auditName ?? (parent === undefined ? name : `${parent} ${name}`);
 }
 
+interface Execution {
+  readonly options: CommonOptions;
+  readonly args: readonly never[];
+  readonly early: EarlyExport | undefined;
+  /** Runs another subcommand on the same stack, without its prompt. Returns its exit status. */
+  runSibling(name: string): Promise<number>;
+}
+
 /** Runs a command, applies its change, prints the outcome and returns the exit status. */
 async function execute(
   declared: CliCommand<never>,
   auditName: string,
-  command: Command,
-  early: EarlyExport | undefined,
+  { options, args, early, runSibling }: Execution,
 ): Promise<number> {
-  const options = command.opts<CommonOptions>();
-  const args = command.processedArgs as never[];
   const invocation = {
     options: options as never,
     paint: paintFor(process.stdout),
@@ -146,11 +162,12 @@ async function execute(
       if (!isSkipped && !(await confirm(change))) return 1;
       outcome = await applyChange(change, change.auditName ?? auditName, target);
     }
-    const { report, text, notice, status = 0 } = outcome;
+    const { report, text, notice, offer, status = 0 } = outcome;
     const output = options.json && report !== undefined ? `${JSON.stringify(report, null, 2)}\n` : text;
     if (output) process.stdout.write(output);
     if (notice) process.stderr.write(notice);
-    return status;
+    const isOffered = offer && process.stdin.isTTY && !options.yes && !options.dryRun && !options.json;
+    return isOffered && (await ask(offer.question)) === "yes" ? runSibling(offer.subcommand) : status;
   };
   if (declared.needs === "nothing") return complete(await declared.run(invocation, ...args), {});
   const selected = { ...options, cache: new StateCache() };
@@ -238,11 +255,15 @@ async function confirm({
     );
     return false;
   }
+  if ((await ask(prompt.question)) === prompt.answer) return true;
+  process.stderr.write("nothing was changed\n");
+  return false;
+}
+
+async function ask(question: string): Promise<string> {
   const terminal = createPrompt();
   try {
-    if ((await terminal.question(`${prompt.question} `)).trim() === prompt.answer) return true;
-    process.stderr.write("nothing was changed\n");
-    return false;
+    return (await terminal.question(`${question} `)).trim();
   } finally {
     terminal.close();
   }

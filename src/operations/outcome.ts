@@ -10,6 +10,8 @@ export interface Outcome {
   readonly notice?: string;
   /** Exit status. Default: 0. */
   readonly status?: number;
+  /** Another subcommand of the same parent. On a terminal, the user is asked whether to run it now. */
+  readonly offer?: { readonly question: string; readonly subcommand: string };
   /** The change to apply unless `--dry-run` is set. Its outcome replaces this one. Omitted if a precondition fails. */
   readonly change?: Change;
 }

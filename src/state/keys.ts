@@ -13,6 +13,8 @@ export interface KeyResource {
   readonly isExternal: boolean;
   /** Returns the private key, PEM. Undefined if the state lacks it, or is not decrypted. */
   privateKey(): string | undefined;
+  /** The same for the key of the CA that has signed a certificate. */
+  issuerKey(): string | undefined;
 }
 
 function text(value: unknown): string | undefined {
@@ -37,6 +39,7 @@ export function keyResourceOf({
     publicKey,
     isExternal: type.startsWith("consortium:signer:"),
     privateKey: () => text(outputs.privateKeyPem),
+    issuerKey: () => text(outputs.caPrivateKeyPem),
   };
 }
 

@@ -7,7 +7,7 @@ import { channelDeletionPhases } from "./stored-names.js";
 
 export type OperationKind =
   | "pulumi up"
-  | "revocation"
+  | "certs publish"
   | "rotation"
   | "move"
   | "start"
@@ -74,14 +74,13 @@ interface OperationRow {
 }
 
 /** The network may serve, so its nodes can be started, stopped and rebuilt, and it must get its revocations. */
-const whileServing = ["start", "stop", "restart", "recover node", "recover quorum", "revocation"] as const;
+const whileServing = ["start", "stop", "restart", "recover node", "recover quorum", "certs publish"] as const;
 
 const canAbandon = true;
 
 const operations = {
   "pulumi up": { phases: {} },
-  /** The part of `pulumi up` that precedes its preflight. */
-  revocation: { phases: {} },
+  "certs publish": { phases: { publish: {} } },
   rotation: {
     isDeclarative: true,
     yields: true,
@@ -101,7 +100,7 @@ const operations = {
   move: {
     isDeclarative: true,
     // The others would read or write the new, empty volume. A rebuild may be meant to fill it.
-    allows: ["start", "stop", "restart", "wake"],
+    allows: ["start", "stop", "restart", "wake", "certs publish"],
     overrides: {
       "recover node": "pending-changes",
       "recover quorum": "pending-changes",
@@ -123,7 +122,7 @@ const operations = {
   restore: {
     runsDuringAny: true,
     phases: {
-      "import-state": { restoreStage: "previous" },
+      "import-state": { restoreStage: "previous", allows: ["certs publish"] },
       "set-aside": { restoreStage: "previous" },
       discard: { restoreStage: "filling" },
       volumes: { restoreStage: "filling" },
@@ -139,7 +138,7 @@ const operations = {
     },
   },
   "restore-service": {
-    allows: ["revocation", "backup create"],
+    allows: ["certs publish", "backup create"],
     phases: {
       reset: { canAbandon },
       // A service that is being restored has no container, so `start` cannot affect it.
@@ -201,8 +200,8 @@ const operations = {
       switch: {},
       try: {},
       open: {},
-      deliver: {},
-      peers: {},
+      deliver: { allows: ["certs publish"] },
+      peers: { allows: ["certs publish"] },
       done: { isFinished: true },
       /** These belong to a rollback. */
       restore: {},

@@ -137,7 +137,7 @@ export function readImages(state: State): StoredImage[] {
   });
 }
 
-/** Inputs of a container, as `components/service` writes them to the state. */
+/** Inputs of a container, as `components/docker` writes them to the state. */
 export interface ContainerInputs {
   readonly name: string;
   readonly image?: string;

@@ -151,8 +151,6 @@ export interface CertificateRules {
   unenforcedRevocations?(raw: Readonly<Record<string, unknown>>, status: Status): readonly string[];
   /** Returns the material of the requests with which monitoring reads what a member's ledgers trust, if it needs any. */
   trustRequests?(member: PlannedService): string | undefined;
-  /** Checks whether a deployed network lacks revocations that an update publishes before its preflight. */
-  hasPendingRevocations?(plan: Plan, status: Status): boolean;
 }
 
 /** What a network needs from its servers, beyond the tier tables. */

@@ -9,7 +9,8 @@ const root = join(import.meta.dirname, "../..");
 /** The files of the CLI, the steps and the components that are not part of a Kubernetes implementation. */
 const generic = [...importsOf(root)].filter(
   ([file]) =>
-    /^(src\/cli|src\/operations|src\/actions|components)\//.test(file) && !file.includes("/kubernetes/"),
+    /^(src\/cli|src\/operations|src\/actions|src\/program|components)\//.test(file) &&
+    !file.includes("/kubernetes/"),
 );
 
 /** Files that select an implementation of an interface, with their number of references. */
@@ -28,7 +29,7 @@ const selectionPoints = {
 /** Branches that are not behind an interface yet. Remove entries; never add one. */
 const branches = {
   // The stale state check is deferred only on servers.
-  "components/revision.ts": 1,
+  "src/program/revision.ts": 1,
   // An error from a cluster is rethrown unchanged, whereas errors from servers are collected.
   "src/operations/command-context.ts": 1,
   // Rejects a cluster stack for commands that support only servers.
@@ -44,7 +45,7 @@ const otherReferences = {
   // Here `cluster` means a Kafka or ZooKeeper cluster.
   "components/fabric/pki/messaging-pki.ts": 1,
   // The plan's digest includes the cluster settings.
-  "components/revision.ts": 1,
+  "src/program/revision.ts": 1,
   // The implementation for servers narrows the type of its argument.
   "src/operations/servers/operations.ts": 1,
   // So does a migration, which runs only on servers.
@@ -54,9 +55,9 @@ const otherReferences = {
   "src/actions/fisco/prepare.ts": 2,
   "src/actions/fisco/system-config.ts": 1,
   // And the inputs of other actions that run only on servers.
-  "components/fabric/data-directories.ts": 1,
+  "src/program/fabric/data-directories.ts": 1,
   "components/monitoring/monitoring.ts": 1,
-  "components/service/data-guard.ts": 1,
+  "src/program/service/data-guard.ts": 1,
   "components/wefe/federation.ts": 3,
 };
 
@@ -113,7 +114,7 @@ test("generic code imports Kubernetes modules only in the listed places", () => 
   expect(importers.map(([file]) => file).sort()).toEqual(
     [
       // The type of a pod template
-      "components/deployment-target.ts",
+      "src/program/deployment-target.ts",
       "components/networks.ts",
       // Maps ClusterError to an exit status
       "src/cli/run-program.ts",

@@ -21,6 +21,7 @@ const product = under(
   "runtime",
   "actions",
   "provider",
+  "program",
   "components",
   "operations",
   "cli",
@@ -67,18 +68,21 @@ describe("the layers", () => {
 
   test("topology, config, state and runtime do not import higher layers", () => {
     expect(
-      crossing(under("topology"), under("artifacts", "actions", "components", "operations", "cli")),
+      crossing(
+        under("topology"),
+        under("artifacts", "actions", "program", "components", "operations", "cli"),
+      ),
     ).toEqual([]);
     expect(
       crossing(
         under("config", "state", "runtime"),
-        under("topology", "artifacts", "actions", "components", "operations", "cli"),
+        under("topology", "artifacts", "actions", "program", "components", "operations", "cli"),
       ),
     ).toEqual([]);
   });
 
   test("wire formats import only the configuration's types and the runtime's helpers", () => {
-    const above = ["state", "topology", "artifacts", "actions", "components", "operations", "cli"];
+    const above = ["state", "topology", "artifacts", "actions", "program", "components", "operations", "cli"];
     expect(crossing(under("protocols"), under(...above))).toEqual([]);
     expect(crossing(under("config", "state", "runtime"), under("protocols"))).toEqual([]);
   });
@@ -93,14 +97,20 @@ describe("the layers", () => {
 
   test("artifact readers do not import the runtime, higher layers or Pulumi", () => {
     expect(
-      crossing(under("artifacts"), under("runtime", "actions", "components", "operations", "cli")),
+      crossing(under("artifacts"), under("runtime", "actions", "program", "components", "operations", "cli")),
     ).toEqual([]);
     expect(crossing(under("artifacts"), (path) => path.startsWith("@pulumi/"))).toEqual([]);
   });
 
-  test("steps and the CLI do not import components, and steps do not import Pulumi", () => {
-    expect(crossing(under("actions", "provider", "operations", "cli"), under("components"))).toEqual([]);
+  test("steps and the CLI do not import the program or components, and steps do not import Pulumi", () => {
+    expect(
+      crossing(under("actions", "provider", "operations", "cli"), under("program", "components")),
+    ).toEqual([]);
     expect(crossing(under("actions"), (path) => path.startsWith("@pulumi/"))).toEqual([]);
+  });
+
+  test("the program does not import components", () => {
+    expect(crossing(under("program"), under("components"))).toEqual([]);
   });
 
   test("production code does not import development tooling", () => {
@@ -130,6 +140,7 @@ describe("network types", () => {
     "src/topology",
     "src/artifacts",
     "src/actions",
+    "src/program",
     "components",
     "src/operations",
     "src/cli",

@@ -11,6 +11,7 @@ import { ensureImages } from "../../dev/lab/images/build.js";
 import { currentLab } from "../../dev/lab/lab.js";
 import { cachePath, checkoutPath } from "../../src/runtime/checkout.js";
 import { run } from "../../src/runtime/process.js";
+import { publishAgainstClient } from "../faults/publication.js";
 import { setBackupSecrets } from "../faults/scenarios/backup-steps.js";
 import { TestEnvironment } from "../faults/test-environment.js";
 import { type BackupServer, startBackupServer } from "../support/backup-server.js";
@@ -158,6 +159,31 @@ test("a new image is refused without a preview, before a machine is deleted", as
   await expect(up()).rejects.toThrow("would give server s4 a new machine");
   expect(cloud.calls.slice(calls)).toEqual([]);
   await setMachines();
+});
+
+test("a revocation is published while an update waits for a machine that does not boot", full, async () => {
+  const file = join(user.home, project, "Pulumi.cloud.yaml");
+  const setServer = async (isListed: boolean) => {
+    const written = parse(await readFile(file, "utf8"));
+    written.config["consortium:servers"].s5 = isListed ? {} : undefined;
+    await writeFile(file, stringify(written));
+  };
+  await setServer(true);
+  cloud.hangsAtBoot = true;
+  const waiting = up();
+  await expect.poll(() => cloud.machines.has("s5"), { timeout: 180_000 }).toBe(true);
+  console.log(
+    await publishAgainstClient(
+      TestEnvironment.of(stack, servers, () => {}),
+      "User1",
+    ),
+  );
+  cloud.hangsAtBoot = false;
+  await cloud.boot("s5");
+  await waiting;
+  await setServer(false);
+  await shell("CONSORTIUM_ACCEPT=cloud:data-loss pulumi up --yes --skip-preview");
+  expect(await shell("npx consortium certs list")).toMatch(/User1@org5.* revoked/);
 });
 
 test("a resize restarts one machine at a time, and replaces no container", full, async () => {

@@ -1,8 +1,8 @@
 import { randomBytes } from "node:crypto";
 import { OrdererClient } from "../../src/actions/fabric/orderer-client.js";
+import { ordererConnections } from "../../src/actions/fabric/orderer-connections.js";
 import { observe } from "../../src/actions/gates/observe.js";
 import { quorumWithClient } from "../../src/operations/command-context.js";
-import { ordererConnections } from "../../src/operations/fabric/orderer-connections.js";
 import {
   type ChannelConfig,
   configOf,

@@ -48,6 +48,7 @@ import { onlyCopyLost } from "./scenarios/only-copy-lost.js";
 import { ownKeys } from "./scenarios/own-keys.js";
 import { ownRoot } from "./scenarios/own-root.js";
 import { persistence } from "./scenarios/persistence.js";
+import { revocationPublished } from "./scenarios/published.js";
 import { peerRemoved, quorumCheck } from "./scenarios/quorum-check.js";
 import { additionUnfinished, raftQuorumLost, raftRestored } from "./scenarios/quorum-lost.js";
 import { backupRehearsed, resticPruned, wefeRehearsed } from "./scenarios/rehearsal.js";
@@ -117,6 +118,7 @@ export const scenarios: readonly Scenario[] = [
   expiredWithLostDisk,
   revoked,
   revokedDespiteCollections,
+  revocationPublished,
   rotated,
   ownRoot,
   signer,

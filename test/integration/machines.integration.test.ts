@@ -217,11 +217,11 @@ describe("with data: delete", () => {
       await stack.consortium("certs", "revoke", "User1@org0.example.com", "--yes");
       await setMachines({ size: 2, mistake: "missing" });
       await expect(stack.up()).rejects.toThrow("the program returns no machine");
-      expect(await stepsRun()).toContain("publish-crls-first");
+      expect(await stepsRun()).toContain("publish-missing-crls");
       await setMachines({ size: 2 });
       await upWithFailing("server:Machine");
       expect((await stepsRun()).filter((name) => /crls|Machine|Preflight/.test(name))).toEqual([
-        "publish-crls-first",
+        "publish-missing-crls",
         "server:Machine",
       ]);
       expect(JSON.stringify(await stack.exportState())).not.toContain("240.0.");

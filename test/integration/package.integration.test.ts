@@ -13,8 +13,8 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
-import { dockerSshOptions } from "../../components/server/connection.js";
 import { toolEnvironment } from "../../dev/tools/environment.js";
+import { dockerSshOptions } from "../../src/program/service/connection.js";
 import { root } from "../../src/runtime/checkout.js";
 import { actionCommand } from "../../src/state/actions.js";
 import { referenceStack } from "../support/topology/stack.js";

@@ -18,12 +18,7 @@ import {
 import { summarize } from "../../src/protocols/formats/certificate-summary.js";
 import { emptyStatus, type Status } from "../../src/state/status.js";
 import { summaryIn } from "../../src/topology/changes/summary/text.js";
-import {
-  crlRecordName,
-  type Issued,
-  latestKey,
-  pendingRevocations,
-} from "../../src/topology/fabric/changes/pki/issued.js";
+import { type Issued, latestKey, pendingRevocations } from "../../src/topology/fabric/changes/pki/issued.js";
 import { reconcileRevocations } from "../../src/topology/fabric/changes/pki/revocation.js";
 import type { PlanWithFabric } from "../../src/topology/fabric/plan/types.js";
 import { issuedIn } from "../../src/topology/fabric/state/pki.js";
@@ -441,19 +436,18 @@ test("the CA keys that are lost after that half update can be replaced", async (
   expect(pendingRevocations(issued)).toEqual([]);
 });
 
-test("a missing image archive does not delay a revocation, and no workload changes", async () => {
+test("a missing image archive stops the update, which names the command that publishes a revocation", async () => {
   const others = () =>
     state
-      .filter(({ urn }) => !/pki:Authority|fabric-ca-database|ManagedSettings|providers:consortium/.test(urn))
-      .filter(({ urn }) => !urn.endsWith(`::${crlRecordName}`))
+      .filter(({ urn }) => !urn.includes("providers:consortium"))
       .map(({ urn, outputs }) => [urn, outputs] as const);
   const before = new Map(others());
   Object.assign(settings, { images: { archives: "." } });
   Object.assign(fabric, { revoked: [revocationOf("Monitor@example.com")] });
   await stack.configure(settings);
-  await expect(stack.pulumi("preview")).rejects.toThrow(/image-missing.*pulumi up --skip-preview/s);
+  await expect(stack.pulumi("preview")).rejects.toThrow(/certs publish.*image-missing/s);
   await expect(stack.up("--suppress-outputs")).rejects.toThrow(
-    /has the revocations of Monitor@example.com.*image-missing/s,
+    /Monitor@example.com.*certs publish.*image-missing/s,
   );
   await readState();
   expect(new Map(others())).toEqual(before);

@@ -335,7 +335,7 @@ describe("a large spec", () => {
     expect(steps).toMatchObject(withLastResult);
     expect(steps[0]?.specBytes).toBeGreaterThan(128 * 1024);
     // Each update of a stack with a revocation compares it with the channels.
-    const checks = ["check-revision", "check-clock", "publish-crls-first", "exposure-check"];
+    const checks = ["check-revision", "check-clock", "publish-missing-crls", "exposure-check"];
     expect((await stack.up("--expect-no-changes")).steps.map(({ name }) => name)).toEqual(checks);
   });
 

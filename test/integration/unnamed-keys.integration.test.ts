@@ -59,11 +59,11 @@ test("a renamed peer is refused as a rename, and not as a removal", async () => 
   Object.assign(org0, { peers: others });
 });
 
-test("a removed peer and a new CSR are refused, but do not delay another revocation", async () => {
+test("a removed peer and a new CSR are refused, and the refusal names the command for another revocation", async () => {
   Object.assign(org0, { users: [{ name: "User1", csr: "user.csr" }] });
   await revokeAsIn("certs revoke User1@org1.example.com --key sha256:");
   const output = await refusal("up", "--yes", "--skip-preview");
-  expect(output).toMatch(/has the revocations of User1@org1.*key-not-revoked/s);
+  expect(output).toMatch(/User1@org1.*certs publish.*key-not-revoked/s);
   expect(output).toContain(`the key of the removed ${peer} would stay valid`);
   expect(output).toContain(`an earlier key of ${user} would stay valid`);
   expect(output).not.toContain("Summary of changes");

@@ -3,10 +3,10 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test, vi } from "vitest";
-import { nodesInUse } from "../../src/actions/fabric/channel/publish-crls.js";
 import * as holds from "../../src/actions/fabric/ledger/hold-peers.js";
 import * as startChecks from "../../src/actions/fabric/ledger/start-check.js";
 import { watchedQuorum } from "../../src/actions/gates/member.js";
+import { nodesInUse } from "../../src/actions/gates/nodes-in-use.js";
 import type { Manifest } from "../../src/operations/backup/catalog.js";
 import * as labelled from "../../src/operations/inspect/labelled.js";
 import { planNetwork } from "../../src/topology/plan/plan.js";

@@ -1,7 +1,6 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { describe, expect, test, vi } from "vitest";
 import { parse, stringify } from "yaml";
-import { currentMode } from "../../components/journal.js";
 import * as networks from "../../src/actions/networks.js";
 import { fabricCommandHooks } from "../../src/operations/fabric/command-hooks.js";
 import { collectStatus } from "../../src/operations/inspect/collect-status.js";
@@ -29,7 +28,7 @@ function withReplacedServer(lost = onServer): FakeStack {
   for (const name of lost) stack.nodes.get(name).status = "absent";
   vi.spyOn(fabricCommandHooks.members ?? expect.unreachable(), "remove").mockResolvedValue();
   stack.effects.before("up --refresh", () => {
-    expect(currentMode()?.rebuilt).toEqual(lost);
+    expect(stack.mode?.rebuilt).toEqual(lost);
     for (const name of lost) stack.nodes.get(name).status = "running";
   });
   return stack;
@@ -80,7 +79,7 @@ test("the command in that refusal deletes the data of one member, and rebuilds i
   const stack = withReplacedServer([]);
   const { output } = await stack.run("recover node server:o3");
   const [, member, option] = /for (peer\S+) alone with (\S+),/.exec(output) ?? [];
-  stack.effects.before("up --refresh", () => expect(currentMode()?.rebuilt).toEqual([member]));
+  stack.effects.before("up --refresh", () => expect(stack.mode?.rebuilt).toEqual([member]));
   await stack.expectSuccess(`recover node ${member} ${option}`);
   expect(stack.effects.matching(/^(delete|up)/)).toEqual(["delete volumes on o3", "up --refresh"]);
 });
@@ -171,7 +170,7 @@ describe("a server that had an orderer and the only peer of an organisation", ()
     vi.spyOn(fabricCommandHooks.members ?? expect.unreachable(), "remove").mockResolvedValue();
     stack.effects.before("up --refresh", () => {
       // The orderers' gate refuses any other change while a voter is empty.
-      expect(currentMode()).toMatchObject({ rebuilt: [orderer], held: orderers.slice(0, 2) });
+      expect(stack.mode).toMatchObject({ rebuilt: [orderer], held: orderers.slice(0, 2) });
       for (const name of [orderer, peer]) {
         volumes[`dev-${name}-ledger`] = "data";
         stack.nodes.get(name).status = "running";

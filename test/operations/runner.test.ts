@@ -27,7 +27,8 @@ describe.each(examples)("$line", { timeout: 120_000 }, (example) => {
       spy.mockRestore();
     }
     stack.isLeased = true;
-    if (!["backup prune", "backup rehearse"].includes(line)) await stack.expectRefusal(line, "ann@laptop");
+    if (!["backup prune", "backup rehearse", "certs publish"].includes(line))
+      await stack.expectRefusal(line, "ann@laptop");
     expect(worldOf(stack)).toEqual(before);
   });
 
@@ -43,7 +44,7 @@ describe.each(examples)("$line", { timeout: 120_000 }, (example) => {
 
 const always = ["restore", "restore-state", "recover server", "recover update", "purge"];
 const power = ["start", "stop", "restart"];
-const recoveries = ["recover node", "recover quorum", "restore-service"];
+const recoveries = ["recover node", "recover quorum", "restore-service", "certs publish"];
 
 test.each([
   { entry: "hibernate:hibernated", allowed: ["hibernate", "wake", "stop", "backup prune"] },
@@ -51,11 +52,14 @@ test.each([
   { entry: "recover node:rebuild", allowed: [...power, ...recoveries, "backup create", "backup prune"] },
   { entry: "recover quorum:copy", allowed: ["recover quorum", "backup prune"] },
   { entry: "recover quorum:start", allowed: [...power, ...recoveries, "backup prune"] },
-  { entry: "restore-service:download", allowed: ["restore-service", "start", "backup create"] },
+  {
+    entry: "restore-service:download",
+    allowed: ["restore-service", "start", "backup create", "certs publish"],
+  },
   { entry: "restore-service:start", allowed: [...power, ...recoveries, "backup create"] },
   { entry: "channel delete:orderers", allowed: [...power, ...recoveries, "channel delete", "backup create"] },
   { entry: "restore:download", allowed: [] },
-  { entry: "restore:start", allowed: [...power, "recover node", "recover quorum"] },
+  { entry: "restore:start", allowed: [...power, "recover node", "recover quorum", "certs publish"] },
   {
     entry: "rotation:trust",
     allowed: [

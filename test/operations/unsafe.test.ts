@@ -211,7 +211,10 @@ describe("stops and starts", () => {
         return undefined;
       },
     );
-    await stack.expectRefusal("service restart orderer1.example.com", "the next member cannot be restarted");
+    await stack.expectRefusal(
+      "service restart orderer1.example.com",
+      "the quorum check failed, so orderer1.example.com was not stopped",
+    );
   });
 
   refused(

@@ -4,7 +4,7 @@ import { type Registration, runProgram } from "./program.js";
 import { referencedStack } from "./stack.js";
 
 // Org1's peer is on p1, and Org5's peers are on p2 and p3. Only the Docker network on p2 has a different subnet.
-vi.mock("../../components/previous-state.js", async (original) => ({
+vi.mock("../../src/program/previous-state.js", async (original) => ({
   ...(await original<object>()),
   readPreviousStatus: async () =>
     storedStatus([

@@ -2,7 +2,8 @@ import * as pulumi from "@pulumi/pulumi";
 import { afterEach, expect, test } from "vitest";
 import { stringify } from "yaml";
 import { Consortium } from "../../components/consortium.js";
-import { checkedStack, stackFileSource } from "../../components/stack.js";
+import { stackFileSource } from "../../src/program/settings-source.js";
+import { checkUpdate } from "../../src/program/update.js";
 import { projectText, writeProject } from "../support/config/project.js";
 import { underMocks } from "./program.js";
 import { referencedStack } from "./stack.js";
@@ -36,7 +37,7 @@ async function inProject(
   return result;
 }
 
-const check = () => checkedStack(stackFileSource());
+const check = () => checkUpdate(stackFileSource());
 const plainKey = env({ API_KEY: "canary" });
 
 test.each<[string, Record<string, string>, Settings, string]>([

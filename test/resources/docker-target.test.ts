@@ -1,6 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import { beforeAll, expect, test } from "vitest";
 import { DockerTarget } from "../../components/docker/target.js";
+import { Mode } from "../../src/program/mode.js";
 import { emptyStatus } from "../../src/state/status.js";
 import { plainUpdate } from "../../src/topology/changes/update-conditions.js";
 import { planWithoutFabric } from "../support/topology/bridged.js";
@@ -31,6 +32,7 @@ beforeAll(async () => {
           secrets: new Map(),
           images: Object.values(imageOf).map(image),
           previous: emptyStatus,
+          mode: new Mode(),
           conditions: plainUpdate(new Date(), () => false),
           settings: {},
           written: {},
@@ -38,8 +40,8 @@ beforeAll(async () => {
           record: { digest: "", identities: [], imageIds: {} },
         },
         secretEnv: new Map(),
-        afterGenesisCheck: (id) => id,
-        revision: () => new pulumi.ComponentResource("test:Revision", "revision", {}, { parent }),
+        beforePreflight: (id) => id,
+        afterPreflight: () => new pulumi.ComponentResource("test:Revision", "revision", {}, { parent }),
       },
       { name: "network" },
     );

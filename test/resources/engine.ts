@@ -48,9 +48,10 @@ vi.mock("@pulumi/pulumi", async (original) => {
   return { ...sdk, ResourceHook, runtime: { ...sdk.runtime, hasEngine: () => true } };
 });
 
-vi.mock("../../src/actions/registry.js", () => ({
-  loadAction: async (action: string) => ({ run: (spec: object) => engine.run(action, spec) }),
-}));
+vi.mock("../../src/actions/registry.js", () => {
+  const loadAction = async (action: string) => ({ run: (spec: object) => engine.run(action, spec) });
+  return { loadAction, actions: new Proxy({}, { get: (_, action: string) => () => loadAction(action) }) };
+});
 
 const { certificate } = await (await testCa()).issue("any");
 const { invoke, registerResource } = MockMonitor.prototype;
@@ -85,6 +86,7 @@ export async function update(config: Record<string, unknown>, situation: Situati
     // A caller that does not wait for the action would get ahead of its event.
     for (let turn = 0; turn < 5; turn++) await setImmediate();
     events.push(`${action} ${subjectOf(spec)}`.trim());
+    for (const { name } of Object(spec).channels?.channels ?? []) events.push(`${events.at(-1)} for ${name}`);
     const result = results[action] ?? (action === "untracked-containers" ? [] : {});
     if (result instanceof Error) throw result;
     return result;

@@ -1,8 +1,10 @@
 import { createPrivateKey, generateKeyPairSync } from "node:crypto";
 import * as pulumi from "@pulumi/pulumi";
 import { beforeAll, describe, expect, test } from "vitest";
-import { createNetworks, loadTarget } from "../../components/networks.js";
+import { topologyOf } from "../../components/networks.js";
 import { throwOnErrors } from "../../src/config/load.js";
+import { Mode } from "../../src/program/mode.js";
+import { deploy } from "../../src/program/update.js";
 import { chainKey, keyPem } from "../../src/protocols/fisco/keys.js";
 import { sha256 } from "../../src/protocols/formats/sha256.js";
 import { plainUpdate } from "../../src/topology/changes/update-conditions.js";
@@ -54,19 +56,20 @@ async function update(
     "prod",
     async () => {
       const record = { digest: "", identities: [], imageIds: {} };
-      const created = createNetworks(
+      const created = deploy(
         {
           settings: {},
           written: {},
           sources: {},
           previous: storedStatus(previous),
+          mode: new Mode(),
           conditions: plainUpdate(new Date(), () => false),
           record,
           plan: reconciled?.plan ?? plan,
           images: [image],
           secrets: new Map(),
         },
-        await loadTarget(plan),
+        await topologyOf(plan),
       );
       outputs = await pulumi.runtime.serializeProperties("outputs", created);
     },

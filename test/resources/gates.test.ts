@@ -1,5 +1,5 @@
 import { beforeAll, expect, test, vi } from "vitest";
-import * as previousState from "../../components/previous-state.js";
+import * as previousState from "../../src/program/previous-state.js";
 import { planNetwork } from "../../src/topology/plan/plan.js";
 import { storedStatus } from "../support/state/stored.js";
 import { settingsOf } from "../support/topology/stack.js";

@@ -1,6 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import { expect, test, vi } from "vitest";
 import { GenesisState } from "../../components/genesis-state.js";
+import { Mode } from "../../src/program/mode.js";
 import type { Transition } from "../../src/topology/changes/genesis-settings.js";
 import {
   type FabricGenesisSettings,
@@ -34,6 +35,7 @@ const transition: Transition<FabricGenesisSettings> = {
 function network(name: string, systemChannel: string) {
   return new GenesisState("consortium:fabric:Genesis", name, {
     plan: planWith(systemChannel),
+    mode: new Mode(),
     rules: fabricGenesisSettings,
     record: (desired) => pulumi.output(desired),
     bootstrap: { name: `${name}-genesis`, action: "fabric:GenesisRecord", spec: {} },

@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { expect, test, vi } from "vitest";
 import { expectPins } from "./pins.js";
 
@@ -6,6 +7,8 @@ vi.mock("../../src/runtime/checkout.js", async (original) => ({
   ...(await original<object>()),
   readBundled: (name: string) => `content of ${name}`,
 }));
+
+let readme = readFileSync("components/README.md", "utf8");
 
 const examples = ["fisco3", "fisco3-prod", "fisco4", "kafka", "kubernetes", "wefe-demo", "wefe-prod"];
 
@@ -17,7 +20,11 @@ test.each([
   // The program runs when it is imported.
   vi.resetModules();
   const { generateGolden } = await import("./golden.js");
-  const { resources, pins } = await generateGolden(file);
+  const { resources, pins, tree } = await generateGolden(file);
   await expect(resources).toMatchFileSnapshot(`../snapshots/resources/${stack}.md`);
   expectPins(`test/snapshots/${stack}.yaml`, pins);
+  readme = readme.replace(new RegExp(`(?<=\`text ${stack}\n)[^\`]*`), tree);
 });
+
+test("the README of the components has the trees of the examples", () =>
+  expect(readme).toMatchFileSnapshot("../../components/README.md"));

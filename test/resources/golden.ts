@@ -37,6 +37,8 @@ export interface Golden {
   readonly resources: string;
   /** The hashes of the resource inputs, stored in `test/snapshots/<stack>.yaml`. */
   readonly pins: string;
+  /** The components, for `components/README.md`. */
+  readonly tree: string;
 }
 
 /** Runs a stack file's program under mocks. */
@@ -47,7 +49,11 @@ export async function generateGolden(file: string): Promise<Golden> {
     const described = vi.spyOn(material, "materialSources");
     const registered = await runProgram(stack, raw);
     expectDescribed(described.mock.results[0]?.value, registered);
-    return { resources: renderResourcePage(stack, file, registered), pins: pinsOf(registered, paths) };
+    return {
+      resources: renderResourcePage(stack, file, registered),
+      pins: pinsOf(registered, paths),
+      tree: treeOf(registered),
+    };
   } finally {
     rmSync(archives, { recursive: true });
   }
@@ -158,6 +164,25 @@ function serverAt({ type, parent }: Registration, all: readonly Registration[]):
   if (type !== "command:local:Command") return undefined;
   const name = parent.split("::").at(-1);
   return all.find((other) => other.type === "consortium:server:Server" && other.name === name)?.name;
+}
+
+function treeOf(all: readonly Registration[]): string {
+  const childrenOf = ({ type, name }: Registration) =>
+    all.filter(({ parent }) => parent.endsWith(`${type}::${name}`));
+  const linesOf = (siblings: readonly Registration[], indent: string): string[] =>
+    siblings
+      .filter((one) => childrenOf(one).length > 0)
+      .toSorted((a, b) => byName(`${a.type} ${a.name}`, `${b.type} ${b.name}`))
+      .flatMap((one) => {
+        const count = childrenOf(one).filter((child) => childrenOf(child).length === 0).length;
+        const line = `${indent}${one.type.split(":").at(-1)} ${one.name}${count > 0 ? ` (${count})` : ""}\n`;
+        return [line, ...linesOf(childrenOf(one), `${indent}  `)];
+      });
+  const children = new Set(all.flatMap(childrenOf));
+  return linesOf(
+    all.filter((one) => !children.has(one)),
+    "",
+  ).join("");
 }
 
 function scalar(text: string): string {

@@ -1,5 +1,5 @@
 import { expect, test, vi } from "vitest";
-import * as previousState from "../../components/previous-state.js";
+import * as previousState from "../../src/program/previous-state.js";
 import { pidScope } from "../../src/runtime/process-id.js";
 import { storedJournal, storedStatus } from "../support/state/stored.js";
 import { runProgram } from "./program.js";

@@ -3,8 +3,8 @@
 import { generateKeyPairSync } from "node:crypto";
 import type * as pulumi from "@pulumi/pulumi";
 import { beforeAll, expect, test, vi } from "vitest";
-import * as previousState from "../../components/previous-state.js";
 import * as steps from "../../src/actions/registry.js";
+import * as previousState from "../../src/program/previous-state.js";
 import { storedStatus } from "../support/state/stored.js";
 import { stored } from "../support/test-ca.js";
 import { onServers } from "../support/topology/fisco/stack.js";

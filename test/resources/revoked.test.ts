@@ -21,7 +21,7 @@ beforeAll(async () => {
     storedRecord("fabric-ca-database", { certificates: [], revoked }),
     storedRecord("fabric-former-channels", former),
   ];
-  vi.doMock("../../components/previous-state.js", async (original) => ({
+  vi.doMock("../../src/program/previous-state.js", async (original) => ({
     ...(await original<object>()),
     readPreviousStatus: async () => storedStatus(previous),
   }));

@@ -1,9 +1,10 @@
 import * as pulumi from "@pulumi/pulumi";
 import { beforeAll, expect, test } from "vitest";
-import { createNetworks, loadTarget } from "../../components/networks.js";
-import { secretEnvDigest } from "../../components/service/material.js";
-import { hideSecretEnv, plainSettings } from "../../components/settings.js";
-import { checkedStack, stackFileSource } from "../../components/stack.js";
+import { topologyOf } from "../../components/networks.js";
+import { secretEnvDigest } from "../../src/program/service/material.js";
+import { hideSecretEnv, plainSettings } from "../../src/program/settings.js";
+import { stackFileSource } from "../../src/program/settings-source.js";
+import { checkUpdate, deploy } from "../../src/program/update.js";
 import type { PlannedService } from "../../src/topology/plan/model/service.js";
 import { isSecret, maskSecrets, type Registration, revealed, underMocks } from "./program.js";
 import { referencedStack } from "./stack.js";
@@ -26,9 +27,9 @@ beforeAll(async () => {
   ]);
   all = await underMocks("secrets", async () => {
     pulumi.runtime.setAllConfig(Object.fromEntries(config), ["consortium:overrides", "consortium:images"]);
-    const stack = await checkedStack(stackFileSource());
+    const stack = await checkUpdate(stackFileSource());
     plan = stack.plan;
-    createNetworks(stack, await loadTarget(stack.plan));
+    deploy(stack, await topologyOf(stack.plan));
     const broker = stack.plan.services.find(({ name }) => name === "kafka1") as PlannedService;
     const digestOf = (salt: string, value: string) =>
       secretEnvDigest(

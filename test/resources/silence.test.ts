@@ -1,10 +1,10 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { runCheck } from "../../components/action.js";
-import { silenceHooks } from "../../components/service/silence.js";
+import { runCheck } from "../../src/program/action.js";
+import { silenceHooks } from "../../src/program/service/silence.js";
 import { fabricPlanOf, referenceStack } from "../support/topology/stack.js";
 
-vi.mock("../../components/action.js", () => ({ runCheck: vi.fn(async () => {}) }));
+vi.mock("../../src/program/action.js", () => ({ runCheck: vi.fn(async () => {}) }));
 vi.mock("@pulumi/pulumi", () => ({
   log: {},
   ResourceHook: class {

@@ -10,7 +10,7 @@ const { ran, deletionChecks } = vi.hoisted(() => ({
 }));
 
 // The state is stale: it matches the stack file, but the servers record a newer revision.
-vi.mock("../../components/previous-state.js", async (original) => ({
+vi.mock("../../src/program/previous-state.js", async (original) => ({
   ...(await original<object>()),
   readPreviousStatus: async () =>
     storedStatus([
@@ -18,7 +18,7 @@ vi.mock("../../components/previous-state.js", async (original) => ({
       storedAction("index:Revision", { digest: "0000000000000000", identities: [], imageIds: {} }),
     ]),
 }));
-vi.mock("../../components/revision.js", async (original) => ({
+vi.mock("../../src/program/revision.js", async (original) => ({
   ...(await original<object>()),
   planDigest: () => "0000000000000000",
 }));
@@ -31,8 +31,8 @@ vi.mock("../../src/actions/registry.js", () => ({
     },
   }),
 }));
-vi.mock("../../components/quorum/deletion-guard.js", async (original) => {
-  const { DeletionGuard } = await original<typeof import("../../components/quorum/deletion-guard.js")>();
+vi.mock("../../src/program/quorum/deletion-guard.js", async (original) => {
+  const { DeletionGuard } = await original<typeof import("../../src/program/quorum/deletion-guard.js")>();
   return {
     DeletionGuard: class extends DeletionGuard {
       constructor(...args: ConstructorParameters<typeof DeletionGuard>) {

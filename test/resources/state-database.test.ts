@@ -1,6 +1,6 @@
 import { expect, test, vi } from "vitest";
-import * as previousState from "../../components/previous-state.js";
 import * as steps from "../../src/actions/registry.js";
+import * as previousState from "../../src/program/previous-state.js";
 import { recordName } from "../../src/state/records.js";
 import { channelRecord } from "../../src/topology/fabric/changes/history/records.js";
 import { storedRecord, storedStatus } from "../support/state/stored.js";

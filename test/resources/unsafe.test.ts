@@ -3,7 +3,10 @@
 // biome-ignore assist/source/organizeImports: it mocks the SDK for the other modules.
 import { type Situation, update } from "./engine.js";
 import { generateKeyPairSync } from "node:crypto";
-import { beforeAll, describe, expect, test, vi } from "vitest";
+import { log } from "@pulumi/pulumi";
+import { summarize } from "../../src/protocols/formats/certificate-summary.js";
+import { pidScope } from "../../src/runtime/process-id.js";
+import { beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { settingsOutput, settingsType } from "../../src/state/settings.js";
 import { planNetwork } from "../../src/topology/plan/plan.js";
 import { settingsOf } from "../support/topology/stack.js";
@@ -16,7 +19,7 @@ import {
   storedResource,
   storedStatus,
 } from "../support/state/stored.js";
-import { stored } from "../support/test-ca.js";
+import { stored, testCa } from "../support/test-ca.js";
 import { referencedStack } from "./stack.js";
 
 const { fabric, ...rest } = referencedStack();
@@ -74,8 +77,7 @@ describe("a rolling update", () => {
     [`rekey-check ${second}`, `keep test-${second}`],
     [`quorum-check ${third}`, `change test-${third}`],
     ["health-check orderers", "keep orderers-healthy"],
-    [`quorum-check ${peer}`, `stop ${peer}`],
-    [`availability-check ${peer}`, `stop ${peer}`],
+    [`quorum-check ${peer} for mychannel`, `stop ${peer}`],
     [`await-discovery ${peer}`, "keep peers-Org1-healthy"],
   ])("finishes %s before it reaches %s", (check, change) => {
     expect(events).toContain(change);
@@ -150,10 +152,62 @@ test.each<[string, string, Situation]>([
     "would delete the machine with its data",
     { state: [machine("o1"), storedResource("consortium:server:Server", "o1")] },
   ],
+  [
+    "a removed server has a machine",
+    "Pulumi would delete machine i-1",
+    {
+      state: [machine("gone"), storedCommand("teardown", { servers: [{ name: "gone" }], data: "delete" })],
+      arrange: async () => vi.stubEnv("CONSORTIUM_ACCEPT", "test:stale-state"),
+    },
+  ],
 ])("an update registers no resource if %s", async (_, reason, situation) => {
   const events: string[] = [];
+  onTestFinished(() => void vi.unstubAllEnvs());
   await expect(update(raft, situation, events)).rejects.toThrow(reason);
   expect(events.filter((one) => /^(keep|change)/.test(one))).toEqual([]);
+});
+
+describe("a revocation in the stack file", async () => {
+  const ca = await testCa();
+  const [admin, user] = await Promise.all(
+    ["Admin@example.com", "User1@org1.example.com"].map((one) => ca.issue(one)),
+  );
+  Object.assign(admin.state[0].outputs, { privateKeyPem: admin.key });
+  const { name: identity, key, serial } = summarize(user.certificate);
+  const revoked = [{ identity, key, serials: [serial], date: "2026-01-01T00:00:00Z" }];
+  const settings = { ...raft, fabric: { ...raft.fabric, revoked } };
+  const genesis = storedAction("fabric:GenesisHash", {}, { hash: "00" }, "mychannel-genesis");
+  const state = [...admin.state, ...user.state, genesis];
+
+  test("is published before the signers, the servers and the machines are checked", async () => {
+    const events: string[] = [];
+    const results = { "publish-missing-crls": [], "untracked-containers": ["a container"] };
+    await expect(update(settings, { state, results }, events)).rejects.toThrow("has left containers");
+    expect(events.slice(-2)).toEqual(["publish-missing-crls", "untracked-containers"]);
+  });
+
+  test("is named if the update stops before that, with the command that publishes it", async () => {
+    const warn = vi.spyOn(log, "warn");
+    await expect(update(settings, { state, ...failing("check-lease") })).rejects.toThrow(
+      "check-lease failed",
+    );
+    expect(warn).toHaveBeenCalledWith(expect.stringMatching(/User1@org1.*certs publish --stack test/));
+  });
+});
+
+test("a recovery would deploy no pending change of a program", async () => {
+  const plan = planNetwork(settingsOf(raft), { stack: "test" });
+  const gzip = settingsOutput({ plan, written: raft, settings: { tier: "other" }, isInCode: true });
+  const mode = { scope: "recovery", host: pidScope(), pid: process.pid };
+  const state = [
+    storedResource(settingsType, "settings", { gzip }),
+    storedJournal("restore", "start", { update: mode }),
+  ];
+  async function program(): Promise<void> {
+    const { Consortium } = await import("../../components/consortium.js");
+    await Consortium.create("network", Object(raft));
+  }
+  await expect(update({}, { state, program })).rejects.toThrow("changes that are not deployed");
 });
 
 test("a server's machine is never replaced, and restarts only between the checks of its services", async () => {
@@ -167,9 +221,14 @@ test("a server's machine is never replaced, and restarts only between the checks
   ]);
   async function program(): Promise<void> {
     const { CustomResource } = await import("@pulumi/pulumi");
-    const { MachineGuard } = await import("../../components/machines/guard.js");
+    const { MachineGuard } = await import("../../src/program/machines/guard.js");
+    const { Mode } = await import("../../src/program/mode.js");
     const access = { clients: {}, addressesOf: async () => ({}) };
-    const guard = new MachineGuard({ plan, previous } as never, Promise.resolve(), access as never);
+    const guard = new MachineGuard(
+      { plan, previous, mode: new Mode() } as never,
+      Promise.resolve(),
+      access as never,
+    );
     class Machine extends CustomResource {}
     for (const name of ["o1", "o2"]) new Machine("cloud:index:Machine", name, {}, guard.optionsOf(name));
     await guard.recovered;

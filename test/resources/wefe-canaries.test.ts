@@ -1,5 +1,7 @@
 import { beforeAll, describe, expect, test, vi } from "vitest";
-import { createNetworks, loadTarget } from "../../components/networks.js";
+import { topologyOf } from "../../components/networks.js";
+import { Mode } from "../../src/program/mode.js";
+import { deploy } from "../../src/program/update.js";
 import * as settings from "../../src/state/settings.js";
 import { emptyStatus } from "../../src/state/status.js";
 import { plainUpdate } from "../../src/topology/changes/update-conditions.js";
@@ -68,9 +70,10 @@ beforeAll(async () => {
     servers: [...new Set(plan.services.filter(({ image }) => image === name).map(({ server }) => server))],
   }));
   all = await underMocks("prod", async () => {
-    const created = createNetworks(
+    const created = deploy(
       {
         previous: emptyStatus,
+        mode: new Mode(),
         conditions: plainUpdate(new Date(), () => false),
         settings: {},
         written: {},
@@ -80,7 +83,7 @@ beforeAll(async () => {
         images,
         secrets: planned.secrets,
       },
-      await loadTarget(plan),
+      await topologyOf(plan),
     );
     outputs = { endpoints: created.endpoints, byHand: created.byHand, versions: created.versions };
   });

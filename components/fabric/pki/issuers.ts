@@ -1,5 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { Revocation } from "../../../src/config/fabric/certificates.js";
+import type { SecretEnv } from "../../../src/program/service/material.js";
 import { signWithKey } from "../../../src/protocols/fabric/pki/certificate.js";
 import { crlOf } from "../../../src/protocols/fabric/pki/crl.js";
 import type { ExternalKey } from "../../../src/protocols/fabric/pki/private-key.js";
@@ -16,7 +17,6 @@ import { keyResource } from "../../../src/topology/plan/model/material.js";
 import { secretEnvName } from "../../../src/topology/plan/overrides.js";
 import type { KeyPair, LeafArgs } from "../../pki/certificate-authority.js";
 import { CertificateAuthority, profiles } from "../../pki/certificate-authority.js";
-import type { SecretEnv } from "../../service/material.js";
 import type { SignerContext } from "./signer-issuer.js";
 import { SignerIssuer } from "./signer-issuer.js";
 
@@ -95,14 +95,14 @@ export class Issuers {
     else authority.retire(resource);
   }
 
-  /** Signs what the TLS provider cannot. @param name of the stored signature, if a signer creates it; undefined to sign now */
+  /** Signs what the TLS provider cannot. @param name of the stored signature, if a signer creates it */
   sign(
     { authority, ...ca }: Issuer,
-    name: string | undefined,
+    name: string,
     document: pulumi.OutputInstance<Unsigned<string>>,
   ): pulumi.Output<string> {
     const { keyPem } = authority;
-    if (!keyPem) return this.#signer(ca.label).sign(name && `${ca.name}-${name}`, authority, document);
+    if (!keyPem) return this.#signer(ca.label).sign(`${ca.name}-${name}`, authority, document);
     return pulumi.unsecret(keyPem.apply((key) => document.apply((one) => signWithKey(one, key))));
   }
 
@@ -110,7 +110,7 @@ export class Issuers {
   crls(
     { issuing, other }: TrustedIssuers,
     revoked: readonly Revocation[],
-    name: string | undefined,
+    name: string,
   ): pulumi.Output<string>[] {
     if (revoked.length === 0) return [];
     const entries = JSON.stringify(revoked);
@@ -157,14 +157,9 @@ export class Issuers {
     };
   }
 
-  /** A failed signer is omitted, so that the revocations of others do not wait for its timeout again. */
   #externalKey(name: string): ExternalKey {
-    const { organization, hasFailedSigner } = this.#planned;
-    return {
-      organization: organization.name,
-      signer: hasFailedSigner ? undefined : organization.signer,
-      name,
-    };
+    const { organization } = this.#planned;
+    return { organization: organization.name, signer: organization.signer, name };
   }
 
   #signer(label: string): SignerIssuer {

@@ -1,43 +1,15 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { TlsClient } from "../../../src/actions/tls-over.js";
-import type { Revocation } from "../../../src/config/fabric/certificates.js";
+import type { OrganizationPki, Person } from "../../../src/program/fabric/organization.js";
+import { defined } from "../../../src/program/outputs.js";
 import { enroll } from "../../../src/protocols/fabric/pki/certificate.js";
 import type { PrivateKey } from "../../../src/protocols/fabric/pki/private-key.js";
 import type { OrganizationPkiPlan } from "../../../src/topology/fabric/changes/pki/organization-plan.js";
 import { material } from "../../../src/topology/fabric/plan/material.js";
 import { monitorUser } from "../../../src/topology/fabric/plan/organizations.js";
-import { defined } from "../../outputs.js";
 import type { KeyPair } from "../../pki/certificate-authority.js";
 import type { Issuer, IssuerContext } from "./issuers.js";
 import { Issuers } from "./issuers.js";
-import type { PublicBundle } from "./public-bundle.js";
-
-/** A user or an admin. */
-interface Person {
-  readonly certificate: pulumi.Output<string>;
-  /** Secret. */
-  readonly key: pulumi.Output<PrivateKey>;
-}
-
-/** The identity CA, TLS CA and issued certificates of an organisation whose keys this stack holds. */
-export interface OrganizationPki extends PublicBundle {
-  /** Certificates and keys, indexed by the names by which the plan refers to them. Keys are secret. */
-  readonly material: ReadonlyMap<string, pulumi.Output<string>>;
-  /** User identities by name: `Admin`, `User1`. */
-  readonly people: ReadonlyMap<string, Person>;
-  /** The certificates of the users that hold their own key, by name. They are not in `people`. */
-  readonly requested: Readonly<Record<string, pulumi.Output<string>>>;
-  /** The certificates of its nodes, admin and users, PEM. */
-  readonly identities: readonly pulumi.Output<string>[];
-  /** Returns CRLs that list these keys, one from each trusted CA. May call the signer, so not for previews. */
-  crlsOf(revoked: readonly Revocation[]): pulumi.Output<string>[];
-  /** A certificate for the next TLS key of the consenter that proposes one, if it is one of this organisation. */
-  readonly proposedCertificate: pulumi.Output<string> | undefined;
-  /** Expiry date by certificate name. */
-  readonly expiry: ReadonlyMap<string, pulumi.Output<string>>;
-  /** The client certificate for the admin port of the organisation's orderers, if they have that port. Secret. */
-  readonly ordererAdmin?: pulumi.Output<TlsClient>;
-}
 
 /** Creates an organisation's planned keys, certificates and CRLs as children of its component. */
 export function organizationPki(planned: OrganizationPkiPlan, context: IssuerContext): OrganizationPki {
@@ -57,15 +29,13 @@ export function organizationPki(planned: OrganizationPkiPlan, context: IssuerCon
   // Last, so that a signer that fails earlier leaves the stored CRLs as the CA database records them.
   const [crl, otherCrl] = issuers.crls(ca, planned.crls.local, "crl");
   const published = issuers.crls(ca, planned.crls.published, "partial-crl");
-  // The nodes of such an organisation are registered, but the update ends before it changes them.
-  const placeholder = planned.hasFailedSigner ? pulumi.output("") : undefined;
   const files = {
     [material.ca(name)]: ca.issuing.authority.rootPem,
-    [material.otherCa(name)]: placeholder ?? ca.other?.authority.rootPem,
+    [material.otherCa(name)]: ca.other?.authority.rootPem,
     [material.tlsCa(name)]: tlsCa.bundle,
     [material.adminCa(name)]: admin?.caBundle,
-    [material.crl(name)]: placeholder ?? crl,
-    [material.otherCrl(name)]: placeholder ?? otherCrl,
+    [material.crl(name)]: crl,
+    [material.otherCrl(name)]: otherCrl,
   };
   return {
     mspId,
@@ -79,7 +49,6 @@ export function organizationPki(planned: OrganizationPkiPlan, context: IssuerCon
         tlsCaCertificate: tlsCa.other.authority.certificatePem,
       },
     crls: published.length > 0 ? pulumi.all(published) : undefined,
-    crlsOf: (revoked) => issuers.crls(ca, revoked, undefined),
     material: new Map([
       ...Object.entries(files).flatMap(([file, content]) => (content ? [[file, content] as const] : [])),
       ...nodes.flatMap(nodeMaterial),
@@ -155,11 +124,4 @@ function issueOrdererAdmin(
     .all([tlsCaBundle, certificatePem, keyPem])
     .apply(([ca, certificate, key]): TlsClient => ({ ca, certificate, key }));
   return { caBundle: bundle, client: pulumi.secret(client) };
-}
-
-/** Returns the signing identity of an organisation's admin. */
-export function adminOf({ mspId, people }: OrganizationPki) {
-  const admin = people.get("Admin");
-  if (!admin) throw new Error(`${mspId} has no admin`);
-  return { mspId, certificate: admin.certificate, privateKey: admin.key };
 }

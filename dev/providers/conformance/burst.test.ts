@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
-import { dockerHost, dockerSshOptions } from "../../../components/server/connection.js";
+import { dockerHost, dockerSshOptions } from "../../../src/program/service/connection.js";
 import { tryRun } from "../../../src/runtime/process.js";
 import type { SshTarget } from "../../../src/runtime/ssh/target.js";
 import { type MachineServer, startMachineServer } from "../../../test/e2e/support/sshd.js";

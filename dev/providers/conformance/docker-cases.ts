@@ -21,7 +21,7 @@ export function dockerCases(fixtures: DockerFixtures): Case[] {
 }
 
 function containerCases({ imageId }: DockerFixtures): Case[] {
-  /** The inputs that all of this project's containers have; see components/service/service.ts. */
+  /** The inputs that all of this project's containers have; see components/docker/container.ts. */
   const base: Props = {
     name,
     image: imageId,

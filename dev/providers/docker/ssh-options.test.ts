@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { dockerHost, dockerSshOptions } from "../../../components/server/connection.js";
+import { dockerHost, dockerSshOptions } from "../../../src/program/service/connection.js";
 import { parseSshHost, shellWords } from "./ssh-options.js";
 
 const key = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIOMqqnkVzrm0SdG6UOoqKLsabgH5C9okWi0dh2l9GKJl";

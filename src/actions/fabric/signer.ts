@@ -20,7 +20,6 @@ import {
   type SignerKey,
   signerKeys,
   signerPath,
-  withoutNewSignatures,
 } from "../../topology/fabric/changes/pki/signer-keys.js";
 import type { PlannedOrganization, PlanWithFabric } from "../../topology/fabric/plan/types.js";
 import { issuedIn, storedSignatures } from "../../topology/fabric/state/pki.js";
@@ -229,12 +228,6 @@ export async function checkSigners(plan: PlanWithFabric, status: Status): Promis
     return [];
   };
   const failures = (await Promise.all(organizationsOf(fabric).map(firstFailure))).flat();
-  const othersRevoke = organizationsOf(fabric)
-    .filter(({ name }) => failures.every((one) => one.name !== name))
-    .some(
-      ({ domain, clientCas }) =>
-        revoking.some(({ identity }) => domainOf(identity) === domain) || clientCas?.crls.length,
-    );
   return {
     findings: failures.map(({ name, signer, message, remedy }) => ({
       path: formatPath(["fabric", ...signerPath(fabric, name)]),
@@ -245,6 +238,5 @@ export async function checkSigners(plan: PlanWithFabric, status: Status): Promis
       remedy,
     })),
     unavailable,
-    ...(failures.length > 0 && othersRevoke && { revoking: withoutNewSignatures(plan, failures, issued) }),
   };
 }

@@ -2,7 +2,6 @@ import { conditionOf } from "../../runtime/condition.js";
 import { withRuntime } from "../../runtime/create-runtime.js";
 import { poll } from "../../runtime/poll.js";
 import type { Runtime } from "../../runtime/runtime.js";
-import { logWarning } from "../../runtime/scope.js";
 import {
   type ChannelObservation,
   faultyServices,
@@ -14,8 +13,7 @@ import {
 import { isLockedOut, isUp } from "../../topology/health/quorum/health.js";
 import type { Channel } from "../../topology/plan/model/channel.js";
 import type { Action } from "../action.js";
-import { createUpLease, withLease } from "../records/lease.js";
-import type { GateQuorum, WatchedQuorum } from "../specs.js";
+import type { WatchedQuorum } from "../specs.js";
 import { hungContracts } from "./hung-contracts.js";
 import { observe, observeWithDisks } from "./observe.js";
 import { confirmationMs } from "./observe-members.js";
@@ -120,31 +118,6 @@ export async function waitUntilDispensable(
   );
   return outages.map((one) => outageText(one, service));
 }
-
-/** A service that an update is about to stop. */
-export interface AvailabilityCheckSpec extends WatchedChannels {
-  readonly service: string;
-  /** The quorum that the service is a member of, or belongs to. */
-  readonly leased: GateQuorum;
-  /** Set if the update must proceed at the cost of an outage. */
-  readonly isUrgent: boolean;
-}
-
-/** Passes if the channels stay available without a service, or if no repair would keep them available. */
-export const availabilityCheck: Action<AvailabilityCheckSpec> = {
-  run: ({ service, leased, isUrgent, ...watched }) =>
-    withRuntime((runtime, connections) => {
-      const isMember = leased.members.some(({ name }) => name === service);
-      return withLease(createUpLease(leased), connections, isMember ? "pass on" : "give back", async () => {
-        const warnings = isUrgent
-          ? (await observeOutages(watched, [service], runtime)).map((one) =>
-              outageText({ ...one, repairFirst: [] }, service),
-            )
-          : await waitUntilDispensable(watched, service, runtime);
-        for (const warning of warnings) logWarning(warning);
-      });
-    }),
-};
 
 /** The order of an update across quorums. */
 export interface ChannelOrder {

@@ -1,13 +1,15 @@
 import { platformOf, withRuntime } from "../../runtime/create-runtime.js";
 import type { Runtime } from "../../runtime/runtime.js";
+import { logWarning } from "../../runtime/scope.js";
 import { downMembers, isUp } from "../../topology/health/quorum/health.js";
-import { lossWithout, obstaclesToStopping } from "../../topology/health/quorum/may-restart.js";
+import { lossWithout } from "../../topology/health/quorum/may-restart.js";
 import type { Action } from "../action.js";
 import { loadQuorumProbe } from "../probes.js";
 import { createUpLease, withLease } from "../records/lease.js";
 import { isBootstrapping, readStoredState } from "../records/stored-state.js";
 import type { GateMember, GateQuorum } from "../specs.js";
 import { type GateSecrets, withClient } from "./client-port.js";
+import { type ServedChannels, type Stop, waitUntilMayStop } from "./may-stop.js";
 import { observe } from "./observe.js";
 import { refuseDataLoss } from "./ready.js";
 import { waitForQuorum } from "./wait-for-quorum.js";
@@ -19,34 +21,59 @@ export interface QuorumCheckSpec {
   readonly member: GateMember;
   /** Set if the member might not be replaced after all. The check then releases the lease, as no later gate may run. */
   readonly precaution?: true;
+  /** The channels that the member serves. */
+  readonly channels?: ServedChannels | undefined;
 }
 
-/** Passes if the quorum keeps working without a member. Runs immediately before the member is deleted. */
+/** Passes if the quorum and the channels keep working without a member. Runs immediately before the member is deleted. */
 export const quorumCheck: Action<QuorumCheckSpec, GateSecrets> = {
-  run: ({ member, precaution, ...spec }, secrets) =>
+  run: ({ member, precaution, channels, ...spec }, secrets) =>
     withRuntime(async (runtime, connections) => {
       const planned = withClient(spec.quorum, secrets);
-      if (isBootstrapping(await readStoredState(planned, connections))) return;
-      await platformOf(member.server).requireDurableVolumes();
       const replaced = planned.members.some(({ name }) => name === member.name);
-      const quorum = replaced ? await atOldEndpoint(planned, { ...member, ...secrets }, runtime) : planned;
-      await withLease(
-        createUpLease(planned),
-        connections,
-        replaced && !precaution ? "pass on" : "give back",
-        async () => {
-          await waitUntilStoppable(quorum, member.name, runtime, replaced ? [] : [{ ...member, ...secrets }]);
-          // The disk may have been lost since the ready gate, and Docker would create an empty volume for the new container.
-          if (replaced)
-            refuseDataLoss(
-              planned,
-              await readStoredState(planned, connections),
-              (await loadQuorumProbe(planned.kind)).rules,
-            );
-        },
-      );
+      const leased = (work: () => Promise<void>) =>
+        withLease(
+          createUpLease(planned),
+          connections,
+          replaced && !precaution ? "pass on" : "give back",
+          work,
+        );
+      if (isBootstrapping(await readStoredState(planned, connections)))
+        return channels && leased(() => requireMayStop({ service: member.name, channels }, runtime));
+      await platformOf(member.server).requireDurableVolumes();
+      const old = { ...member, ...secrets };
+      const quorum = replaced ? await atOldEndpoint(planned, old, runtime) : planned;
+      await leased(async () => {
+        await requireMayStop(
+          { service: member.name, quorum, removed: replaced ? [] : [old], channels },
+          runtime,
+        );
+        // The disk may have been lost since the ready gate, and Docker would create an empty volume for the new container.
+        if (replaced)
+          refuseDataLoss(
+            planned,
+            await readStoredState(planned, connections),
+            (await loadQuorumProbe(planned.kind)).rules,
+          );
+      });
     }),
 };
+
+/** Passes if the channels keep working without a service that belongs to a member of `leased`. */
+export const availabilityCheck: Action<{
+  readonly service: string;
+  readonly channels: ServedChannels;
+  readonly leased: GateQuorum;
+}> = {
+  run: ({ leased, ...stop }) =>
+    withRuntime((runtime, connections) =>
+      withLease(createUpLease(leased), connections, "give back", () => requireMayStop(stop, runtime)),
+    ),
+};
+
+async function requireMayStop(stop: Stop, runtime: Runtime): Promise<void> {
+  for (const warning of await waitUntilMayStop(stop, runtime)) logWarning(warning);
+}
 
 /**
  * Passes if the other members form a quorum without this one, even if it is down already. A member that restarts with a
@@ -79,28 +106,4 @@ async function atOldEndpoint(quorum: GateQuorum, old: GateMember, runtime: Runti
   const health = await observe({ ...quorum, members: [old] }, runtime).catch(() => undefined);
   if (!health || !isUp(old, health)) return quorum;
   return { ...quorum, members: quorum.members.map((one) => (one.name === old.name ? old : one)) };
-}
-
-/**
- * Waits until this member can be stopped without interrupting the quorum.
- * @param removed members that were removed from the stack file but must still be probed
- * @throws Error with the reason and the remedy
- */
-export function waitUntilStoppable(
-  quorum: GateQuorum,
-  member: string,
-  runtime: Runtime,
-  removed: readonly GateMember[] = [],
-): Promise<void> {
-  return waitForQuorum(
-    {
-      title: `${quorum.name}: the quorum check failed, so ${member} was not stopped`,
-      goal: `${quorum.name} can tolerate stopping ${member}`,
-      quorum: { ...quorum, members: [...quorum.members, ...removed] },
-      stopping: [member],
-      evaluate: (health) => obstaclesToStopping(quorum, health, member),
-      again: 'run pulumi up again; see "Quorum check" in docs/guides/recovery.md',
-    },
-    runtime,
-  );
 }

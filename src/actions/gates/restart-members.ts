@@ -5,8 +5,8 @@ import { createUpLease, withLease } from "../records/lease.js";
 import type { GateQuorum } from "../specs.js";
 import { runContainerAction } from "./container-action.js";
 import { waitUntilRecovered } from "./in-sync.js";
+import { waitUntilMayStop } from "./may-stop.js";
 import { observe } from "./observe.js";
-import { waitUntilStoppable } from "./quorum-check.js";
 
 /** Restarts a quorum's members one at a time, so that they reconnect to each other. A single member keeps running. */
 export const restartMembers: Action<{ readonly quorum: GateQuorum }> = {
@@ -19,7 +19,7 @@ export const restartMembers: Action<{ readonly quorum: GateQuorum }> = {
         for (const member of order.flatMap((turn) =>
           quorum.members.filter(({ name }) => name === turn.member),
         )) {
-          await waitUntilStoppable(quorum, member.name, runtime);
+          await waitUntilMayStop({ service: member.name, quorum }, runtime);
           await runContainerAction("restart", { ...member, stopSeconds: 30 }, runtime);
           await waitUntilRecovered({ quorum, member: member.name, after: [] }, runtime);
         }

@@ -8,7 +8,7 @@ import type { Pod } from "../../runtime/pod.js";
 import { logProgress } from "../../runtime/scope.js";
 import type { Action } from "../action.js";
 import { type GateSecrets, withClient } from "../gates/client-port.js";
-import { waitUntilStoppable } from "../gates/quorum-check.js";
+import { waitUntilMayStop } from "../gates/may-stop.js";
 import { waitUntil } from "../gates/wait.js";
 import { createUpLease, withLease } from "../records/lease.js";
 import { isBootstrapping, readStoredState } from "../records/stored-state.js";
@@ -46,7 +46,7 @@ export const replacePod: Action<ReplacePodSpec, GateSecrets, { readonly containe
             connections,
             isUnmarked ? "give back" : "pass on",
             async () => {
-              await waitUntilStoppable(quorum, member, runtime);
+              await waitUntilMayStop({ service: member, quorum }, runtime);
               await deletePodAndWait(pod, old);
             },
           );

@@ -15,7 +15,7 @@ Reads the certificates from the Pulumi state, and compares the revoked ones with
   valid          in use
   superseded     renewed or removed from the stack, but still accepted by the network
   expired        past its expiry date
-  pending        revoked in the stack file, but the network might still accept the certificate until you run pulumi up
+  pending        revoked in the stack file, but no update has completed that. The channels accept it until certs publish or pulumi up
   revoked        listed in the certificate revocation list (CRL) of every channel and local MSP
   not-in-force   revoked, but accepted by a channel whose ledger has returned to older data; run pulumi up
   unconfirmed    revoked, but too few nodes could be read to confirm that

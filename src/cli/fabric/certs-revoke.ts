@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import type { Revocation } from "../../config/fabric/certificates.js";
 import { suggestion } from "../../config/findings.js";
+import { cliCommand } from "../../operations/operation.js";
 import type { Change, Outcome } from "../../operations/outcome.js";
 import { openStack } from "../../operations/stack/open.js";
 import { settingsLocation } from "../../operations/stack/project.js";
@@ -36,6 +37,7 @@ export function revokeIdentity(
   inventory: CertificateInventory,
   identity: string,
   { nextKeyWarning: _, ...planned }: RevocationPlan,
+  offer?: Outcome["offer"],
 ): Outcome {
   const report = { identity, ...planned, written: false };
   if (planned.refused !== undefined)
@@ -53,9 +55,12 @@ export function revokeIdentity(
   for (const warning of planned.warnings) logWarning(`${warning}`);
 
   const entries = mergeRevocations([...inventory.fabric.revoked, ...planned.revoked], []);
-  const next = `in ${settingsLocation(stackRef)}. To apply it: pulumi up --stack ${stackRef.stack}\n`;
+  const publish = offer
+    ? `To reject the key at once, first run: ${cliCommand(stackRef, "certs publish")}\n`
+    : "";
+  const next = `in ${settingsLocation(stackRef)}. To apply it: pulumi up --stack ${stackRef.stack}\n${publish}`;
   if (isDeepStrictEqual(entries, inventory.fabric.revoked))
-    return { report, notice: `Already recorded ${next}` };
+    return { report, notice: `Already recorded ${next}`, ...(offer && { offer }) };
   if (stackRef.applied) {
     const notice = `${identity} is not revoked yet, because the settings are in ${settingsLocation(stackRef)}. Set fabric.revoked to this list, then run: pulumi up --stack ${stackRef.stack}\n`;
     return { report, text: `${JSON.stringify(entries, null, 2)}\n`, notice, status: 1 };
@@ -67,7 +72,7 @@ export function revokeIdentity(
       // Read again: another revocation may have been recorded while this one waited for confirmation.
       const present = (await openStack(stackRef).desired()).plan.networks.fabric?.revoked ?? [];
       writeSetting(stackRef, "fabric", "revoked", mergeRevocations([...present, ...planned.revoked], []));
-      return { report: { ...report, written: true }, notice: `Recorded ${next}` };
+      return { report: { ...report, written: true }, notice: `Recorded ${next}`, ...(offer && { offer }) };
     },
   };
   return { report, change };

@@ -61,7 +61,8 @@ and users get new keys.`,
     help: `
 Takes USER@DOMAIN, or the name of a peer or an orderer, and revokes its keys like certs revoke. A node also gets a new
 TLS key. A Raft orderer restarts, and its channels then get its new TLS certificate. Fabric checks no CRL for TLS, so
-the old TLS certificate stays valid until it expires or you run certs rotate-ca.`,
+the old TLS certificate stays valid until it expires or you run certs rotate-ca. certs publish leaves the key of a
+running node or of the signing admin to the update that replaces it.`,
     examples: [
       "certs rotate orderer0.example.com --stack prod",
       "certs rotate Admin@org1.example.com --stack prod --dry-run",

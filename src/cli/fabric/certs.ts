@@ -1,13 +1,14 @@
+import { publishOperation } from "../../operations/fabric/publish-revocations.js";
+import { planOperation } from "../../operations/runner.js";
 import type { CliCommand, ParentCommand } from "../command.js";
 import { fromOption } from "../command-extension.js";
 import { readInventory } from "./certs-inventory.js";
 import { planRevocation, revokeIdentity } from "./certs-revoke.js";
 
 const revokeDetails = `
-Adds the identity's keys to fabric.revoked in the stack file. The next pulumi up adds every certificate issued for
-these keys to the organisation's certificate revocation list (CRL). It updates the CRL in all channels and in the local
-MSP of each of the organisation's nodes, and restarts those nodes one at a time. After that update, the revocation is
-permanent, even if you delete the entry from fabric.revoked.
+Adds the identity's keys to fabric.revoked in the stack file. On a terminal, it then offers to run certs publish, after
+which the channels reject every certificate of these keys. The next pulumi up publishes them too, updates the local MSP
+of each of the organisation's nodes, and restarts those nodes one at a time. A published revocation is permanent.
 
 If the identity remains in the stack file, it gets a new key. To remove a user instead, delete the user from the
 organisation's users in the stack file before you run pulumi up.
@@ -44,8 +45,37 @@ const revoke: CliCommand<{ readonly from?: readonly string[]; readonly key?: str
       inventory,
       identity,
       planRevocation(inventory, identity, key, new Date()),
+      { question: "Publish the revocation now? Type yes:", subcommand: "publish" },
     );
   },
 };
 
-export const fabricCertificateCommands: ParentCommand["subcommands"] = [revoke];
+const publishDetails = `
+Adds the keys in fabric.revoked, and the new entries in the CRLs of client CAs, to each channel that accepts them. It
+needs only a channel that can commit, and the organisation's keys. It takes no lock and restarts nothing. The next
+pulumi up records the revocations, and issues the next keys.
+
+The key of a running node, and that of the admin who signs, are left to the update that replaces them. To revoke a
+node at once, stop it first.
+
+Examples:
+  npx consortium certs publish --stack prod --dry-run
+  npx consortium certs publish --stack prod --yes
+
+Exit status:
+  0  every channel has the revocations, or there are none
+  1  a precondition failed, or a channel may still accept a revoked key
+  2  the Pulumi state could not be read, or is stale
+  3  a key that is in use is left to pulumi up`;
+
+const publish: CliCommand<object> = {
+  name: "publish",
+  summary: "Publish the stack file's revocations in the channels, without an update",
+  details: publishDetails,
+  needs: "deployed plan",
+  dryRun: "show whose keys would be revoked",
+  json: "print the result as JSON",
+  run: (invocation) => planOperation(publishOperation, undefined, invocation),
+};
+
+export const fabricCertificateCommands: ParentCommand["subcommands"] = [revoke, publish];

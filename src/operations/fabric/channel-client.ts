@@ -1,12 +1,12 @@
 import { ChannelOrderers } from "../../actions/fabric/channel/channel-orderers.js";
 import { proposalsDirectory } from "../../actions/fabric/channel/proposals.js";
+import { ordererConnections } from "../../actions/fabric/orderer-connections.js";
 import type { Operations } from "../../actions/fabric/specs.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { ordererQuorum } from "../../topology/fabric/plan/ordering/orderer.js";
 import type { Plan } from "../../topology/plan/model/plan.js";
 import { projectPath } from "../stack/exchange.js";
 import type { StackRef } from "../stack/stack-ref.js";
-import { ordererConnections } from "./orderer-connections.js";
 
 /** Timeout for a channel update to be committed. */
 const deadlineSeconds = 120;

@@ -1,6 +1,5 @@
 /** Publishes the revocations that ledgers have lost, between the start of the orderers and that of the peers. */
 
-import { publishCrlsFirst } from "../../actions/fabric/channel/publish-crls.js";
 import { holdPeers } from "../../actions/fabric/ledger/hold-peers.js";
 import { ledgerVolumes } from "../../actions/fabric/ledger/ledger-volumes.js";
 import {
@@ -11,6 +10,7 @@ import {
   recordExposure,
   requirePeersStopped,
 } from "../../actions/fabric/ledger/revocation-check.js";
+import { publishRevocations } from "../../actions/fabric/revocations.js";
 import { observe } from "../../actions/gates/observe.js";
 import { checkSigners } from "../../actions/networks.js";
 import { acceptedIn } from "../../actions/risks.js";
@@ -18,22 +18,17 @@ import { logProgress, logWarning } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { withVolumes } from "../../runtime/volume.js";
 import { emptyStatus, type Status, statusIn } from "../../state/status.js";
-import { recordedGenesisHash } from "../../topology/fabric/changes/history/known-channels.js";
+import { mistakenEntries } from "../../topology/fabric/changes/pki/revocation.js";
 import { holdersText, type RevokedCertificate, revokedIn } from "../../topology/fabric/changes/pki/trust.js";
 import { kafkaQuorum } from "../../topology/fabric/plan/ordering/kafka/brokers.js";
 import { ordererQuorum } from "../../topology/fabric/plan/ordering/orderer.js";
 import type { PlanWithFabric } from "../../topology/fabric/plan/types.js";
-import { recordedCrls } from "../../topology/fabric/state/pki.js";
+import { issuedIn } from "../../topology/fabric/state/pki.js";
 import type { PlannedService } from "../../topology/plan/model/service.js";
-import { type CommandContext, queryContainerStates, quorumWithClient } from "../command-context.js";
+import { type CommandContext, quorumWithClient } from "../command-context.js";
 import type { StartGuard } from "../command-hooks.js";
 import type { StackRef } from "../stack/stack-ref.js";
-import { exportState } from "../stack/state.js";
-import { readOperations } from "./operations.js";
-import { ordererConnections } from "./orderer-connections.js";
-
-/** A leader exists by then, so this covers only the update itself. */
-const publicationSeconds = 45;
+import { exportDecrypted, exportState } from "../stack/state.js";
 
 const orderingRoles = ["zookeeper", "kafka", "orderer"];
 
@@ -42,19 +37,30 @@ export async function revocationGuard(
   stackRef: StackRef,
   context: CommandContext & { readonly plan: PlanWithFabric },
 ): Promise<StartGuard | undefined> {
-  const { plan } = context;
   const status = await exportState(stackRef).then(statusIn, () => undefined);
+  const plan = status ? withRevokedUsers(context.plan, status) : context.plan;
   // Without the state, any entry of the stack file may have been in force.
   const revoked = status
-    ? revokedIn(plan.networks.fabric, status)
+    ? revokedIn(plan.networks.fabric, status, plan.networks.fabric.revoked)
     : revokedIn(plan.networks.fabric, emptyStatus, plan.networks.fabric.revoked).map((one) => ({
         ...one,
         wasEnforced: true,
       }));
   // The acceptance also releases a peer that waits for the revocations of other owners.
   return revoked.length > 0 || acceptedIn(plan.stack).includes("revoked-keys")
-    ? new RevocationGuard(stackRef, context, status ?? emptyStatus, revoked)
+    ? new RevocationGuard(stackRef, { ...context, plan }, status ?? emptyStatus, revoked)
     : undefined;
+}
+
+/**
+ * Keeps the stack file's entries for users, because `certs publish` may have published them without a record. One for a
+ * node may be a rotation, and that node must still be able to start.
+ */
+function withRevokedUsers(plan: PlanWithFabric, status: Status): PlanWithFabric {
+  const { fabric } = plan.networks;
+  const written = mistakenEntries(plan, issuedIn(status)).length > 0 ? [] : fabric.revoked;
+  const revoked = written.filter(({ identity }) => identity.includes("@"));
+  return { ...plan, networks: { ...plan.networks, fabric: { ...fabric, revoked } } };
 }
 
 class RevocationGuard implements StartGuard {
@@ -123,39 +129,20 @@ class RevocationGuard implements StartGuard {
     return (await Promise.all(working)).every(Boolean);
   }
 
-  async #requireKeys() {
+  /** Returns the decrypted status. @throws Error if it cannot be read, or a signer fails */
+  async #requireKeys(): Promise<Status> {
     const [problem] = (await checkSigners(this.#context.plan, this.#status)).findings;
     if (problem) throw new Error(`${problem.path}: ${problem.message}`);
-    return readOperations(this.#stackRef);
+    return statusIn(await exportDecrypted(this.#stackRef));
   }
 
   async #publish(): Promise<void> {
     const { plan } = this.#context;
     const channels = [...(this.#accepted?.keys() ?? [])];
     await this.#unlessAccepted(async () => {
-      const { administrators, orderers, stack } = await this.#requireKeys();
-      const { enforced, latest } = recordedCrls(this.#status);
-      const isComplete = latest !== undefined && !(await this.#hasNodeInUse());
-      const spec = {
-        orderers: plan.quorums
-          .filter(({ name }) => name === ordererQuorum)
-          .flatMap((quorum) => ordererConnections(quorum, plan, orderers.tlsCaCertificate)),
-        genesisHashes: Object.fromEntries(
-          channels.map((name) => [name, recordedGenesisHash(this.#status, name)]),
-        ),
-        organizations: isComplete ? latest : enforced,
-        revoked: this.#revoked.filter(({ wasEnforced }) => wasEnforced || isComplete),
-        ledgers: ledgerVolumes(plan),
-        deadlineSeconds: publicationSeconds,
-        withRemovedNodes: [],
-      };
-      const results = await publishCrlsFirst.run(spec, { ...administrators, stack, clients: {} });
-      const errors = Object.entries(results).flatMap(([channel, { accepted, error }]) => {
-        if (accepted && error === undefined)
-          logProgress(`${channel} has the revocations of ${holdersText(accepted)} again`);
-        return error === undefined ? [] : `${channel}: ${error}`;
-      });
-      if (errors.length > 0) throw new Error(errors.join("\n"));
+      const report = await publishRevocations(plan, await this.#requireKeys(), { channels, isUrgent: true });
+      for (const line of report.published) logProgress(`${line} again`);
+      if (report.failures.length > 0) throw new Error(report.failures.map(({ text }) => text).join("\n"));
     });
     this.#accepted = new Map();
     await this.#closeExposure();
@@ -164,17 +151,6 @@ class RevocationGuard implements StartGuard {
   async #closeExposure(): Promise<void> {
     const spec = { ...ledgerVolumes(this.#context.plan), revoked: this.#revoked };
     await withVolumes(this.#context.connections, "inspect", (open) => closeExposure(spec, open));
-  }
-
-  /** A node's pending revocation must wait for its next key if the network depends on that node. */
-  async #hasNodeInUse(): Promise<boolean> {
-    const pending = this.#revoked.filter(({ wasEnforced }) => !wasEnforced).map(({ identity }) => identity);
-    const nodes = this.#context.plan.services.filter(({ name }) => pending.includes(name));
-    if (nodes.some(({ role }) => role === "orderer")) return true;
-    return queryContainerStates(nodes, this.#context).then(
-      ({ running }) => running.length > 0,
-      () => false,
-    );
   }
 
   /** Runs a part of the publication. Its failure stops the start only if a revocation that was in force is lost. */
@@ -187,9 +163,9 @@ class RevocationGuard implements StartGuard {
         lostRevocations(accepted).length === 0 ||
         acceptedIn(this.#context.plan.stack).includes("revoked-keys")
       )
-        return logWarning(`${text}\nRun pulumi up as soon as possible`);
+        return logWarning(`${text}\nRun npx consortium certs publish as soon as possible`);
       throw new Error(
-        `${text}\nTo start the nodes although these keys can commit, pass --accept revoked-keys. Then run pulumi up`,
+        `${text}\nTo start the nodes although these keys can commit, pass --accept revoked-keys. Then run npx consortium certs publish`,
       );
     });
   }

@@ -1,9 +1,9 @@
-import { observeChannels, waitUntilDispensable } from "../../actions/gates/availability.js";
+import { observeChannels } from "../../actions/gates/availability.js";
 import { waitUntilRecovered } from "../../actions/gates/in-sync.js";
+import { waitUntilMayStop } from "../../actions/gates/may-stop.js";
 import { serverOf } from "../../actions/gates/member.js";
 import { observe, observeWithDisks } from "../../actions/gates/observe.js";
 import { describeReadiness, waitUntilServing } from "../../actions/gates/standalone-service.js";
-import { waitForQuorum } from "../../actions/gates/wait-for-quorum.js";
 import { checkStart, prepareStart } from "../../actions/networks.js";
 import type { WatchedQuorum } from "../../actions/specs.js";
 import { logProgress } from "../../runtime/scope.js";
@@ -19,7 +19,6 @@ import { unableToRestart } from "../../topology/health/quorum/health.js";
 import { heightsOf } from "../../topology/health/quorum/heights.js";
 import { mayRestart } from "../../topology/health/quorum/may-restart.js";
 import { restartOrder } from "../../topology/health/quorum/restart-order.js";
-import type { Health } from "../../topology/health/quorum/rules.js";
 import type { ChosenMembers, Wave } from "../../topology/health/waves.js";
 import type { PlannedService } from "../../topology/plan/model/service.js";
 import { sidecarsOf } from "../../topology/plan/sidecars.js";
@@ -173,9 +172,14 @@ export async function rollingRestart(
   { whileStopped = new Map(), guards = [] }: RestartOptions = {},
 ): Promise<void> {
   const chosen = waves.flatMap(({ services }) => services);
-  const restart = async (service: PlannedService, back: () => Promise<void>) => {
+  const restart = async (
+    service: PlannedService,
+    quorum: WatchedQuorum | undefined,
+    back: () => Promise<void>,
+  ) => {
     const discoveries = (await context.watchDiscovery?.(service)) ?? [];
-    await waitUntilDispensable(watchedChannels([service], context), service.name, context.runtime);
+    const channels = watchedChannels([service], context);
+    await waitUntilMayStop({ service: service.name, quorum, channels, again }, context.runtime);
     // The restart of a stopped service is a start, perhaps on older data.
     const isStopped =
       guards.length > 0 && (await queryContainerStates([service], context)).running.length === 0;
@@ -203,7 +207,7 @@ export async function rollingRestart(
     reported({ service: service.name, server: service.server, seconds });
   };
   const restartSingle = (service: PlannedService) =>
-    restart(service, () =>
+    restart(service, undefined, () =>
       waitUntilServing(service, serverOf(context.plan, service), again, context.runtime),
     );
   for (const { services, quorums, singles } of (await faultyFirst(waves, context)).waves) {
@@ -211,9 +215,9 @@ export async function rollingRestart(
     const named = new Map(services.map((service) => [service.name, service]));
     for (const service of withoutSidecars(singles, chosen)) await restartSingle(service);
     for (const chosen of quorums)
-      await restartQuorum(chosen, context, async (member, back) => {
+      await restartQuorum(chosen, context, async (member, quorum, back) => {
         const service = named.get(member);
-        if (service) await restart(service, back);
+        if (service) await restart(service, quorum, back);
       });
   }
 }
@@ -221,42 +225,17 @@ export async function rollingRestart(
 async function restartQuorum(
   { quorum: planned, members }: ChosenMembers,
   context: CommandContext,
-  restart: (member: string, back: () => Promise<void>) => Promise<void>,
+  restart: (member: string, quorum: WatchedQuorum, back: () => Promise<void>) => Promise<void>,
 ): Promise<void> {
   const quorum = quorumWithClient(planned, context);
   for (let left = members; left.length > 0;) {
-    const { order, health } = await nextOrder(quorum, left, context);
-    const [member, ...after] = order;
+    const health = await observeWithDisks(quorum, context.runtime);
+    const [member, ...after] = restartOrder(quorum, health, left).map((turn) => turn.member);
     if (member === undefined) return;
     const before = heightsOf(health, member);
-    await restart(member, () =>
+    await restart(member, quorum, () =>
       waitUntilRecovered({ quorum, member, after, before, again }, context.runtime),
     );
     left = after;
   }
-}
-
-/** Waits until the remaining members may be restarted, and returns their order at that time. */
-async function nextOrder(quorum: WatchedQuorum, left: readonly string[], { runtime }: CommandContext) {
-  let observed: { order: string[]; health: Health } | undefined;
-  await waitForQuorum(
-    {
-      title: `${quorum.name}: the next member cannot be restarted`,
-      goal: `${quorum.name}: the next member can be restarted`,
-      quorum,
-      stopping: left,
-      evaluate: (health) => {
-        const order = restartOrder(quorum, health, left).map(({ member }) => member);
-        observed = { order, health };
-        const permission = mayRestart(quorum, health, order);
-        return permission.ok
-          ? []
-          : [{ member: order[0] ?? quorum.name, condition: `${permission.refused}; ${permission.remedy}` }];
-      },
-      again,
-    },
-    runtime,
-  );
-  if (observed === undefined) throw new Error(`${quorum.name} was not observed`);
-  return observed;
 }

@@ -23,7 +23,6 @@ import {
 import { unsupportedMoves } from "./changes/history/moves.js";
 import { fabricRefusals } from "./changes/history/refusals.js";
 import { planPki } from "./changes/pki/plan.js";
-import { unpublishedIn } from "./changes/pki/publication.js";
 import {
   checkIntermediateCas,
   reconcileRevocations,
@@ -160,13 +159,6 @@ const fabricCertificates: CertificateRules = {
   unenforcedRevocations: (raw, status) =>
     issuedIn(status).keys.length > 0 ? unenforcedIdentities(writtenRevocations(raw), issuedIn(status)) : [],
   trustRequests: ({ role, owner = "" }) => (role === "peer" ? material.trustRequests(owner) : undefined),
-  hasPendingRevocations(plan, status) {
-    const issued = issuedIn(status);
-    if (!hasFabric(plan) || issued.keys.length === 0) return false;
-    const { fabric } = reconcileRevocations(plan, issued).plan.networks;
-    const { revocations, hasClientCrl } = unpublishedIn(fabric, issued);
-    return revocations.length > 0 || hasClientCrl;
-  },
 };
 
 /** Hyperledger Fabric. */

@@ -16,6 +16,8 @@ const lab = currentLab();
 /** How long a new machine drops SSH packets. The SSH client's own retries end after 11 s. */
 const bootSeconds = 15;
 
+const rule = "INPUT -p tcp --dport 22 -j REJECT";
+
 export class LabCloud {
   /** Each call, such as `create s1`, in order. */
   readonly calls: string[] = [];
@@ -23,6 +25,8 @@ export class LabCloud {
   readonly machines = new Map<string, string>();
   /** Whether a new machine gets an address that no earlier one had. */
   usesNewAddresses = false;
+  /** Whether a new machine rejects SSH until {@link boot} is called. */
+  hangsAtBoot = false;
   readonly #settings: Readonly<Record<string, HostSettings>>;
   /** The lab assigns addresses without a lock. */
   #queue: Promise<unknown> = Promise.resolve();
@@ -60,6 +64,10 @@ export class LabCloud {
     if (this.machines.delete(name)) await downHosts(lab, [name], () => {});
   }
 
+  async boot(name: string): Promise<void> {
+    await onHost(name, `iptables -D ${rule}`);
+  }
+
   async #handle(action: string, name: string, argument: string) {
     if (action === "delete") await this.delete(name);
     if (action === "create") await this.#create(name, argument);
@@ -80,10 +88,9 @@ export class LabCloud {
     });
     this.machines.set(name, `i-${this.calls.length}-${name}`);
     if (this.usesNewAddresses) await injectFault(lab, "new-address", [name], {});
-    const rule = "INPUT -p tcp --dport 22 -j REJECT";
     await onHost(
       name,
-      `iptables -I ${rule}; setsid sh -c 'sleep ${bootSeconds}; iptables -D ${rule}' >/dev/null 2>&1 &`,
+      `iptables -I ${rule}; setsid sh -c 'sleep ${this.hangsAtBoot ? "infinity" : bootSeconds}; iptables -D ${rule}' >/dev/null 2>&1 &`,
     );
   }
 }

@@ -192,10 +192,11 @@ export const sourceBroken: Scenario = {
       await rm(source.path, { recursive: true });
       const before = await testEnv.containers();
       await stack.consortium("certs", "revoke", "User1@org1.example.com", "--yes");
-      findings.expectOutput(await testEnv.pulumiError("up", "--yes"), "pulumi up --skip-preview");
       const output = await testEnv.pulumiError("up", "--skip-preview");
-      findings.expectOutput(output, "mychannel has the revocations of User1@org1.example.com");
-      findings.expectOutput(output, "the file cannot be read");
+      for (const words of ["the file cannot be read", "npx consortium certs publish"])
+        findings.expectOutput(output, words);
+      const { published } = await stack.consortium<{ published: string[] }>("certs", "publish", "--yes");
+      assert.deepEqual(published, ["mychannel has the revocations of User1@org1.example.com"]);
       assert.deepEqual(changedContainers(before, await testEnv.containers()), []);
       assert.equal((await stack.tryConsortium("backup", "create", "--yes")).code, 3);
       await stack.consortium("backup", "prune", "--yes");

@@ -119,8 +119,8 @@ export const revokedDespiteCollections: Scenario = {
       await expectAccess(stage, stolen, ["mychannel"], "granted");
       await write(text);
       await testEnv.stack.consortium("certs", "revoke", identity, "--yes");
-      findings.expectOutput(await testEnv.pulumiError("preview"), "pulumi up --skip-preview");
-      findings.expectOutput(await testEnv.pulumiError("up", "--skip-preview"), "has the revocations of");
+      findings.expectOutput(await testEnv.pulumiError("preview"), "npx consortium certs publish");
+      await testEnv.stack.consortium("certs", "publish", "--yes");
       await expectAccess(stage, stolen, ["mychannel"], "denied", false);
     }
     const changed = changedContainers(before, await testEnv.containers());

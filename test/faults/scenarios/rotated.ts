@@ -1,8 +1,8 @@
 import { X509Certificate } from "node:crypto";
 import { once } from "node:events";
 import { connect } from "node:tls";
-import { endpointOf } from "../../../components/fabric/locations.js";
 import { Participation } from "../../../src/actions/fabric/channel/participation.js";
+import { endpointOf } from "../../../src/actions/fabric/relays.js";
 import { serverOf } from "../../../src/actions/gates/member.js";
 import type { TlsClient } from "../../../src/actions/tls-over.js";
 import { certificatesIn, fingerprintOf } from "../../../src/protocols/formats/certificate-summary.js";

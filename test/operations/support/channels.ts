@@ -13,7 +13,15 @@ import type { Effects } from "./effects.js";
 /** Issues a P-256 certificate. Without an issuer, it is that of a CA. */
 export function certificate(name: string, issuer?: Issued): Issued {
   const key = generateKeyPairSync("ec", { namedCurve: "P-256" }).privateKey;
-  return issue({ commonName: name, unit: name, kind: "ec", ca: !issuer, key, ...(issuer && { issuer }) });
+  return issue({
+    commonName: name,
+    unit: name,
+    kind: "ec",
+    ca: !issuer,
+    hasKeyId: !issuer,
+    key,
+    ...(issuer && { issuer }),
+  });
 }
 
 function organization(mspId: string) {

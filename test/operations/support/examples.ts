@@ -1,7 +1,6 @@
 /** A run of each operation on a {@link FakeStack}. */
 
 import { expect, vi } from "vitest";
-import { currentMode } from "../../../components/journal.js";
 import * as copies from "../../../src/actions/copy-volume.js";
 import * as startChecks from "../../../src/actions/fabric/ledger/start-check.js";
 import * as storedNodes from "../../../src/actions/fabric/ledger/stored-nodes.js";
@@ -17,6 +16,7 @@ import { deleteChannelOperation } from "../../../src/operations/fabric/delete-ch
 import * as channels from "../../../src/operations/fabric/migration/channels.js";
 import { migrateOperation } from "../../../src/operations/fabric/migration/migrate.js";
 import * as migration from "../../../src/operations/fabric/migration/run.js";
+import { publishOperation } from "../../../src/operations/fabric/publish-revocations.js";
 import * as recovery from "../../../src/operations/fabric/recovery/assess.js";
 import { recoverQuorumOperation } from "../../../src/operations/fabric/recovery/run.js";
 import { unjoinOperation } from "../../../src/operations/fabric/unjoin.js";
@@ -42,6 +42,7 @@ import type { PlannedService } from "../../../src/topology/plan/model/service.js
 import { origin, raftChannel } from "../../support/protocols/blocks/network.js";
 import { storedCommand, storedJournal } from "../../support/state/stored.js";
 import { shortName } from "./effects.js";
+import { withKeys } from "./revocations.js";
 import type { FakeStack } from "./stack.js";
 import { stacks } from "./stacks.js";
 
@@ -74,13 +75,14 @@ function loseDisk(stack: FakeStack): void {
     stack.effects.record("leave channels"),
   );
   stack.effects.before("up --refresh", () => {
-    expect(currentMode()).toMatchObject({ scope: "recovery", held: names.slice(0, 2) });
+    expect(stack.mode).toMatchObject({ scope: "recovery", held: names.slice(0, 2) });
     volumes[`dev-${names[2]}-ledger`] = "data";
     stack.nodes.get("orderer2").status = "running";
   });
 }
 
-function loseQuorum({ nodes, storage, effects }: FakeStack): void {
+function loseQuorum(stack: FakeStack): void {
+  const { nodes, storage, effects } = stack;
   const rebuilt = ["orderer1.example.com", "orderer2.example.com"];
   for (const name of rebuilt) nodes.get(name).status = "absent";
   vi.spyOn(recovery, "assess").mockResolvedValue({
@@ -94,7 +96,7 @@ function loseQuorum({ nodes, storage, effects }: FakeStack): void {
     storage.contents.set(shortName(to.name), `copy of ${from.name}`);
   });
   effects.before("up --refresh", () => {
-    expect(currentMode()?.scope).toBe("recovery");
+    expect(stack.mode?.scope).toBe("recovery");
     for (const name of nodes.down()) nodes.get(name).status = "running";
   });
 }
@@ -175,6 +177,14 @@ export const examples: readonly Example[] = [
       // The fake volumes have no block files.
       vi.spyOn(startChecks, "checkStart").mockResolvedValue();
       return stack.expectSuccess("network hibernate");
+    },
+  },
+  {
+    line: "certs publish",
+    operation: publishOperation,
+    given(stack) {
+      withKeys(stack);
+      return stack.expectSuccess("certs revoke User1@org1.example.com");
     },
   },
   { line: "backup create", operation: backupOperation },

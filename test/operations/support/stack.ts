@@ -6,20 +6,21 @@ import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { expect, onTestFinished, vi } from "vitest";
 import { stringify } from "yaml";
-import { currentMode, obeyJournal } from "../../../components/journal.js";
 import * as preflight from "../../../src/actions/preflight/run.js";
 import type { StoredQuorumState } from "../../../src/actions/records/bootstrap-marker.js";
 import type { RecordStore, SharedEvent } from "../../../src/actions/records/record-store.js";
 import * as records from "../../../src/actions/records/servers.js";
+import { acceptedIn } from "../../../src/actions/risks.js";
 import { createProgram } from "../../../src/cli/program.js";
 import type { StackInput } from "../../../src/config/schema.js";
 import * as privateData from "../../../src/operations/fabric/private-data-gaps.js";
 import * as status from "../../../src/operations/inspect/collect-status.js";
 import type { OperationReport } from "../../../src/operations/runner.js";
+import { readMode, refuseUnfinishedOperation } from "../../../src/program/journal.js";
 import { ConnectionPool } from "../../../src/runtime/connection-pool.js";
 import * as processes from "../../../src/runtime/process.js";
 import { messageOf } from "../../../src/runtime/ssh/errors.js";
-import { readStoredJournal } from "../../../src/state/journal.js";
+import { readStoredJournal, type UpdateMode } from "../../../src/state/journal.js";
 import type { StateResource } from "../../../src/state/resources.js";
 import type { MissingWrite } from "../../../src/topology/fabric/health/quorums/unreplicated.js";
 import type { StatusFinding } from "../../../src/topology/health/status/report.js";
@@ -78,6 +79,8 @@ export class FakeStack {
   readonly outputs: Record<string, unknown> = {};
   /** The number of updates that are needed until a preview shows no changes. */
   pendingUpdates = 0;
+  /** The mode of the latest update. */
+  mode: UpdateMode | undefined;
   /** Makes `pulumi cancel` fail with this text. */
   cancelError: string | undefined;
   /** What a preview shows for a volume. */
@@ -160,16 +163,13 @@ export class FakeStack {
   }
 
   /** Runs a command with `--yes`, unless it lists. Afterwards, {@link effects} has only the changes of this command. */
-  async run(line: string) {
+  async run(line: string, consent = line.endsWith(" list") ? [] : ["--yes"]) {
     this.effects.clear();
     let status = 2;
     const error = await createProgram((code) => {
       status = code;
     })
-      .parseAsync(
-        [...line.split(" "), ...selecting(this.file), ...(line.endsWith(" list") ? [] : ["--yes"])],
-        { from: "user" },
-      )
+      .parseAsync([...line.split(" "), ...selecting(this.file), ...consent], { from: "user" })
       .then(() => "", messageOf);
     const output = `${this.#output()}${error}`;
     const report: OperationReport & Record<string, unknown> = JSON.parse(
@@ -229,8 +229,11 @@ export class FakeStack {
 
   async #up(args: readonly string[]): Promise<processes.ProcessResult> {
     // Throws like the program if an operation forgets to state its mode.
-    expect(obeyJournal("dev", storedStatus(this.resources))).toBeUndefined();
-    const isForVolumes = currentMode()?.scope === "volumes";
+    const status = storedStatus(this.resources);
+    const mode = readMode(status, acceptedIn("dev"));
+    refuseUnfinishedOperation(status, mode);
+    this.mode = mode.operation;
+    const isForVolumes = this.mode?.scope === "volumes";
     expect(args.includes("--target")).toBe(isForVolumes);
     this.effects.record(isForVolumes ? "create volumes" : args.includes("--refresh") ? "up --refresh" : "up");
     if (!isForVolumes) this.pendingUpdates--;

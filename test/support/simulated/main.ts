@@ -2,8 +2,10 @@
  * The actions of a network on simulated hosts. The provider, the hooks and the Commands are the real ones, and so are the
  * actions that need no server. The others are stubs that return a result of the real size.
  */
+
 import { appendFileSync } from "node:fs";
 import type { Action } from "../../../src/actions/action.js";
+import type { MissingCrlsSecrets } from "../../../src/actions/fabric/channel/missing-crls.js";
 import { sha256 } from "../../../src/protocols/formats/sha256.js";
 
 interface Spec {
@@ -13,8 +15,8 @@ interface Spec {
   readonly id: string;
   readonly ssh: { readonly hostKey?: string };
   readonly quorums: readonly { readonly members: readonly { readonly name: string }[] }[];
-  readonly genesisHashes: Readonly<Record<string, unknown>>;
-  readonly revoked: readonly { readonly wasEnforced?: boolean }[];
+  readonly channels: readonly string[];
+  readonly revoked: readonly { readonly mspId: string; readonly wasEnforced?: boolean }[];
 }
 
 const offline = [
@@ -29,7 +31,7 @@ const offline = [
 const hostKeyOf = (machine: string) =>
   `ssh-ed25519 ${Buffer.from(`\0\0\0\x0bssh-ed25519\0\0\0\x20${sha256(machine).slice(0, 32)}`).toString("base64")}`;
 
-const results: Record<string, (spec: Spec) => unknown> = {
+const results: Record<string, (spec: Spec, secrets: MissingCrlsSecrets) => unknown> = {
   "gate:Preflight": ({ servers }) => ({
     passed: Object.fromEntries(
       servers.map((one) => [one.server.name, sha256(JSON.stringify(one)).slice(0, 16)]),
@@ -39,10 +41,11 @@ const results: Record<string, (spec: Spec) => unknown> = {
   "machine-may-restart": () => ["a service"],
   "nodes-in-use": ({ quorums }) => quorums.flatMap(({ members }) => members.map(({ name }) => name)),
   // A simulated channel loses no revocation, so it accepts only the certificates of new ones.
-  "publish-crls-first": ({ genesisHashes, revoked }) => {
+  async "publish-missing-crls"({ channels, revoked }, { crlsOf }) {
     const accepted = revoked.filter(({ wasEnforced }) => !wasEnforced);
-    const result = accepted.length > 0 ? { accepted } : {};
-    return Object.fromEntries(Object.keys(genesisHashes).map((channel) => [channel, result]));
+    const signed = await Promise.allSettled(accepted.map(({ mspId }) => crlsOf(mspId)));
+    const error = signed.find((one) => one.status === "rejected")?.reason.message;
+    return channels.map((channel) => ({ channel, ...(accepted.length > 0 && { accepted, error }) }));
   },
   "untracked-containers": () => [],
   "fisco-committee-preview": () => [],
@@ -52,7 +55,7 @@ const results: Record<string, (spec: Spec) => unknown> = {
 };
 
 /** Replaces the entries of the registry of actions. */
-export function stubActions(actions: Record<string, () => Promise<Action<Spec>>>): void {
+export function stubActions(actions: Record<string, () => Promise<Action<Spec, MissingCrlsSecrets>>>): void {
   for (const [name, load] of Object.entries(actions))
     actions[name] = async () => ({
       async run(spec, secrets, previous) {
@@ -67,7 +70,7 @@ export function stubActions(actions: Record<string, () => Promise<Action<Spec>>>
         if (name === process.env.HANGING_STEP) await new Promise(() => {});
         return offline.includes(name) || name.startsWith("signer:")
           ? (await load()).run(spec, secrets, previous)
-          : (results[name]?.(spec) ?? {});
+          : (results[name]?.(spec, secrets) ?? {});
       },
     });
 }

@@ -38,7 +38,7 @@ jobs:
           status=0
           npx consortium plan --stack "$STACK" > "$RUNNER_TEMP/preview.txt" 2>&1 || status=$?
           npx consortium github preview --stack "$STACK" --status "$status" --output "$RUNNER_TEMP/preview.txt"
-          # A refused update may still have to publish a revocation, so the reviewers decide.
+          # The commit of a refused update may still have a revocation, so the reviewers decide.
           test "$status" -le 1
   up:
     needs: preview
@@ -72,8 +72,6 @@ jobs:
           git -c credential.helper='!f() { echo username=x-access-token; echo "password=$APPROVAL_TOKEN"; }; f' \
             push --force origin HEAD:refs/heads/approved
       - uses: ./.github/actions/prepare
-      - name: validate
-        run: npx consortium validate --stack "$STACK"
       - name: refuse a passphrase that can be guessed
         env:
           PASSPHRASE: ${{ secrets.PULUMI_CONFIG_PASSPHRASE }}
@@ -99,6 +97,8 @@ jobs:
         run: |
           token=$(cat /proc/sys/kernel/random/uuid)
           echo "::stop-commands::$token"
+          # A revocation must not wait for an update that fails. If this fails, the update may be the repair.
+          npx consortium certs publish --yes --stack "$STACK" || true
           status=0
           pulumi up --yes --non-interactive --color never --suppress-outputs --stack "$STACK" || status=$?
           echo "::$token::"

@@ -26,6 +26,8 @@ export interface CertificateOptions {
   readonly ca: boolean;
   /** Whether to include the basicConstraints extension. As upstream, the default is true except for RSA leaves. */
   readonly basicConstraints?: boolean;
+  /** Whether to add a Subject Key Identifier, which the signer of a CRL needs. */
+  readonly hasKeyId?: boolean;
   /** If undefined, the certificate is self-signed. */
   readonly issuer?: Issued;
   readonly key?: KeyObject;
@@ -45,6 +47,7 @@ export function issue(desired: CertificateOptions): Issued {
       ? sequence(oid("2a864886f70d01010b"), tlv(0x05))
       : sequence(oid("2a8648ce3d040302"));
   const constraints = sequence(...(desired.ca ? [tlv(0x01, Buffer.from([0xff]))] : []));
+  const keyId = desired.hasKeyId ? [sequence(oid("551d0e"), tlv(0x04, tlv(0x04, randomBytes(20))))] : [];
   const content = sequence(
     tlv(0xa0, tlv(0x02, Buffer.from([2]))),
     tlv(0x02, Buffer.concat([Buffer.from([1]), randomBytes(8)])),
@@ -57,7 +60,15 @@ export function issue(desired: CertificateOptions): Issued {
     subject,
     createPublicKey(key).export({ type: "spki", format: "der" }),
     ...((desired.basicConstraints ?? (desired.ca || desired.kind === "ec"))
-      ? [tlv(0xa3, sequence(sequence(oid("551d13"), tlv(0x01, Buffer.from([0xff])), tlv(0x04, constraints))))]
+      ? [
+          tlv(
+            0xa3,
+            sequence(
+              sequence(oid("551d13"), tlv(0x01, Buffer.from([0xff])), tlv(0x04, constraints)),
+              ...keyId,
+            ),
+          ),
+        ]
       : []),
   );
   const signature = sign("sha256", content, signer);

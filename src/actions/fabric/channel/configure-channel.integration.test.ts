@@ -28,8 +28,9 @@ import { policyOf } from "../../../protocols/fabric/blocks/policy/policies.js";
 import { inScope } from "../../../runtime/scope.js";
 import { OrdererClient } from "../orderer-client.js";
 import { ChannelOrderers } from "./channel-orderers.js";
+import { publishMissing } from "./missing-crls.js";
 import { adminPortOf } from "./participation.js";
-import { addCrls, publishMissing } from "./publish-crls.js";
+import { addCrls } from "./publish-crls.js";
 import { revalidatePeers } from "./revalidate-peers.js";
 
 describe("against real orderers", () => {
@@ -100,8 +101,8 @@ describe("against real orderers", () => {
     const { mspId, certificate } = org1("User1");
     const serial = new X509Certificate(certificate).serialNumber.toLowerCase().replace(/^0+/, "");
     const revoked = [{ identity: "User1", mspId, serial, cas: [], wasEnforced: row.wasEnforced }];
+    const secrets = { ...network.secrets, crlsOf: async () => revoking("User1").organizations[0] };
     const spec = {
-      ...revoking("User1"),
       revoked,
       orderers: network.orderers.slice(0, 1),
       genesisHashes: { [channel.name]: channel.genesisHash },
@@ -112,7 +113,8 @@ describe("against real orderers", () => {
       acceptedAtRecords.push(await channel.canRead(org1("User1")));
       if (row.record === "fails") throw new Error("killed");
     };
-    expect(await publishMissing(channel.name, spec, record, network.secrets, direct)).toEqual({
+    expect(await publishMissing(channel.name, spec, record, secrets, direct)).toEqual({
+      channel: channel.name,
       accepted: revoked,
       error: row.isPublished ? undefined : "killed",
     });

@@ -1,3 +1,4 @@
+import { ordererConnections } from "../../../actions/fabric/orderer-connections.js";
 import type { ConfigureChannelSecrets } from "../../../actions/fabric/specs.js";
 import { observe } from "../../../actions/gates/observe.js";
 import type { ForwardDirection } from "../../../topology/fabric/changes/migration/phases.js";
@@ -7,7 +8,6 @@ import type { ChannelOrderer } from "../../../topology/fabric/state/specs.js";
 import type { Heights } from "../../../topology/health/quorum/rules.js";
 import type { PlannedQuorum } from "../../../topology/plan/model/quorum.js";
 import { type CommandContext, quorumWithClient } from "../../command-context.js";
-import { ordererConnections } from "../orderer-connections.js";
 
 /** The context of a consensus migration. */
 export interface Migration {

@@ -3,7 +3,7 @@ import type { SignerSettings } from "../../../config/fabric/certificates.js";
 /** A private key in an organisation's external signer. */
 export interface ExternalKey {
   readonly organization: string;
-  /** Undefined if the local stack file has none, or if it has failed the check of this update. */
+  /** Undefined if the local stack file has none. */
   readonly signer: SignerSettings | undefined;
   /** E.g. `ca`, `tlsca-2` or `admin`. */
   readonly name: string;

@@ -300,7 +300,7 @@ test.each([
 ])("with the published serials %j, a revocation is pending: %s", (serials, expected) => {
   const revoked = [{ serials: ["01", "02"] }] as unknown as typeof fabric.revoked;
   const issued = issuedIn(storedStatus([stored("fabric:Revocations", { serials })]));
-  expect(unpublishedIn({ ...fabric, revoked }, issued).revocations.length > 0).toBe(expected);
+  expect(unpublishedIn({ ...fabric, revoked }, issued).length > 0).toBe(expected);
 });
 
 test.each([

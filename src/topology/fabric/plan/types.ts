@@ -208,8 +208,6 @@ export interface OrderingPlan {
 }
 
 export interface FabricPlan {
-  /** The organisations that get no signature in this update, which only publishes the revocations of the others. */
-  readonly failedSigners?: readonly string[];
   readonly version: FabricVersion;
   readonly ordering: OrderingPlan;
   readonly organizations: readonly PlannedOrganization[];

@@ -1,7 +1,6 @@
 /** Reads the keys, certificates and revocations of a Fabric network from a state. */
 
 import { z } from "zod";
-import type { PublicOrganization } from "../../../protocols/fabric/blocks/msp.js";
 import { fingerprintOf } from "../../../protocols/formats/certificate-summary.js";
 import type { Identity } from "../../../state/deployment.js";
 import { keyResourceOf } from "../../../state/keys.js";
@@ -9,7 +8,7 @@ import { readActions, readStash, readStashes } from "../../../state/read.js";
 import type { State, StateResource } from "../../../state/resources.js";
 import type { Status } from "../../../state/status.js";
 import type { CaDatabase, IdentityKey, Issued, KeyRecord } from "../changes/pki/issued.js";
-import { caDatabaseName, crlRecordName, keyRecordSuffixes } from "../changes/pki/issued.js";
+import { caDatabaseName, keyRecordSuffixes } from "../changes/pki/issued.js";
 import type { PlannedOrganization } from "../plan/types.js";
 import type { CertificateSpec, ConfigureChannelSpec, KeyProposal, SignatureSpec } from "./specs.js";
 
@@ -101,29 +100,6 @@ function readPublished(state: State) {
   };
 }
 
-/** Returns the organisations with only their CRLs: the newest ones, and those that have reached every channel. */
-export const recordedCrls = (status: Status) => status.part(readCrls);
-
-function readCrls(state: State) {
-  type Spec = { readonly organizations?: readonly PublicOrganization[] };
-  const [published] = readActions<Spec>(state, "fabric:Revocations", z.object({}));
-  return {
-    latest: readStash<readonly PublicOrganization[]>(
-      state,
-      crlRecordName,
-      z.array(z.object({ crls: strings })),
-    ),
-    enforced: (published?.spec.organizations ?? []).map(
-      ({ mspId, caCertificate, tlsCaCertificate, ...one }) => ({
-        mspId,
-        caCertificate,
-        tlsCaCertificate,
-        crls: [...(one.crls ?? []), ...(one.clientCas?.crls ?? [])],
-      }),
-    ),
-  };
-}
-
 /** Returns the certificates of the stack's CAs and those that they have issued, PEM. */
 export const certificatesInUse = (status: Status): string[] => status.part(readCertificates);
 
@@ -155,7 +131,7 @@ function readSignatures(state: State) {
       "signer:Certificate",
       signed,
     ),
-    documents: readActions<SignatureSpec>(state, "signer:Signature", signed),
+    documents: readActions<SignatureSpec, { readonly signature: string }>(state, "signer:Signature", signed),
     proposal: readActions<z.infer<typeof proposal>, KeyProposal>(state, "fabric:KeyProposal", proposal).find(
       ({ isForgotten }) => !isForgotten,
     ),

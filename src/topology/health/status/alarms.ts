@@ -163,8 +163,8 @@ export const commonAlarms = {
   },
   "revocation-not-in-force": {
     cause:
-      "a revoked key is accepted: no update has published its revocation yet, or the ledger has returned to older data",
-    action: "run pulumi up, which publishes revocations before it changes anything else",
+      "a revoked key is accepted: its revocation is not published yet, or the ledger has returned to older data",
+    action: "run npx consortium certs publish, and then pulumi up",
   },
   "trust-returned": {
     cause:

@@ -78,6 +78,10 @@ export const revocation: Stage = {
     const stolen = await steal(testEnv, [user]);
     await expectAccess(context, stolen, channels, "granted");
     await stack.consortium("certs", "revoke", user, "--yes");
+    const { published } = await stack.consortium<{ published: string[] }>("certs", "publish", "--yes");
+    expect(published).toEqual(
+      expect.arrayContaining(channels.map((one) => `${one} has the revocations of ${user}`)),
+    );
     await testEnv.up();
     history.denied.push(...stolen);
     expect((await status(context)).next).toEqual([`npx consortium backup create --stack ${stack.name}`]);

@@ -5,9 +5,6 @@ import type { CertificateSummary } from "../../../../protocols/formats/certifica
 /** Name of the resource that holds the {@link CaDatabase}. */
 export const caDatabaseName = "fabric-ca-database";
 
-/** Name of the resource that holds the newest CRLs. It exists once a certificate is revoked. */
-export const crlRecordName = "fabric-crls";
-
 /**
  * An append-only record of delivered and revoked identity certificates. Expired ones are retained, because Fabric accepts
  * their signatures on endorsements and configuration updates (msp/mspimplvalidate.go validates at `notBefore`).

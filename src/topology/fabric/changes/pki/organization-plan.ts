@@ -9,7 +9,6 @@ import { caLabel } from "../../../changes/ca-rotation.js";
 import { addressesOf } from "../../../plan/placement/addresses.js";
 import type { CertificateNames } from "../../plan/certificate-names.js";
 import { certificateNames } from "../../plan/certificate-names.js";
-import { monitorUser } from "../../plan/organizations.js";
 import type { PlannedOrganization, PlanWithFabric } from "../../plan/types.js";
 import { issuedIn } from "../../state/pki.js";
 import type { ConsenterKeys } from "./consenter-keys.js";
@@ -74,8 +73,6 @@ export interface RetiredKey {
 
 export interface OrganizationPkiPlan {
   readonly organization: PlannedOrganization;
-  /** Such an update ends before its preflight and deletes nothing. It needs only an identity that can read the channels. */
-  readonly hasFailedSigner: boolean;
   readonly ca: TrustedCas;
   readonly tlsCa: TrustedCas;
   readonly nodes: readonly {
@@ -113,9 +110,8 @@ export function planOrganizationPki(
 ): OrganizationPkiPlan {
   const { plan, status, consenters, publication } = context;
   const { fabric } = plan.networks;
-  const { name, domain, orderers } = organization;
+  const { domain, orderers } = organization;
   const isOwn = ({ identity }: { readonly identity: string }) => domainOf(identity) === domain;
-  const hasFailedSigner = fabric.failedSigners?.includes(name) === true;
   const inSigner = signerKeys(fabric, organization, issuedIn(status));
   const cas = (kind: CaKind) => planCas(kind, organization, plan, inSigner);
   const ca = cas("ca");
@@ -125,19 +121,17 @@ export function planOrganizationPki(
   const proposed = proposing && { ...proposing.tls, generation: generations.nextTls(proposing.name) };
   const admin = inSigner.find(({ kind }) => kind === "admin");
   const adminLeaf = userLeaf("Admin", domain, generations);
-  const clients = hasFailedSigner ? (admin ? [monitorUser] : []) : organization.users;
-  const enrollments = new Map(Object.entries(hasFailedSigner ? {} : (organization.enrollments ?? {})));
+  const enrollments = new Map(Object.entries(organization.enrollments ?? {}));
   const revoked = fabric.revoked.filter(isOwn);
   const operator = operatorLeaf(organization, generations);
   const hasAdminPort = orderers.length > 0 && !hasSystemChannel(fabric.ordering.consensus);
   return {
     organization,
-    hasFailedSigner,
     ca,
     tlsCa: cas("tlsca"),
     nodes,
-    proposed: hasFailedSigner ? undefined : proposed,
-    users: [...(admin ? [] : ["Admin"]), ...clients].map((user) => ({
+    proposed,
+    users: [...(admin ? [] : ["Admin"]), ...organization.users].map((user) => ({
       name: user,
       leaf: userLeaf(user, domain, generations),
       enrollment: enrollments.get(user),
@@ -158,7 +152,7 @@ export function planOrganizationPki(
         ...(proposed ? [proposed] : []),
       ]),
     ],
-    crls: { local: publication.signed.filter(isOwn), published: publication.published.filter(isOwn) },
+    crls: { local: revoked, published: publication.published.filter(isOwn) },
   };
 }
 
@@ -194,9 +188,9 @@ function planCas(
 type KeyGenerations = ReturnType<typeof keyGenerations>;
 
 /** Returns the generation that each key has after the update. */
-function keyGenerations({ name, domain }: PlannedOrganization, issuing: PlannedCa, context: PkiContext) {
+function keyGenerations({ domain }: PlannedOrganization, issuing: PlannedCa, context: PkiContext) {
   const { plan, status, retired, consenters, unavailable } = context;
-  const { revoked, failedSigners = [] } = plan.networks.fabric;
+  const { revoked } = plan.networks.fabric;
   const { keys, tlsKeys } = issuedIn(status);
   const replaced = [
     ...revoked
@@ -212,11 +206,7 @@ function keyGenerations({ name, domain }: PlannedOrganization, issuing: PlannedC
     .flatMap(({ certificate }) => (certificate ? summarize(certificate).key : []));
   const next = (all: readonly IdentityKey[], identity: string) => {
     const usable = all.filter((one) => one.identity === identity && certified.includes(one.fingerprint));
-    return nextGeneration(
-      usable.length > 0 ? usable : all,
-      identity,
-      failedSigners.includes(name) ? [] : replaced,
-    );
+    return nextGeneration(usable.length > 0 ? usable : all, identity, replaced);
   };
   return {
     identity: (identity: string) => next(keys, identity),

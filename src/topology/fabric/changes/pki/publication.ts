@@ -1,36 +1,24 @@
 /** Decides which revocations and CA rotations an update publishes in the channels, and when. */
 
 import type { Revocation } from "../../../../config/fabric/certificates.js";
+import type { SigningIdentity } from "../../../../protocols/fabric/blocks/index.js";
+import { summarize } from "../../../../protocols/formats/certificate-summary.js";
 import type { Status } from "../../../../state/status.js";
 import type { FabricPlan } from "../../plan/types.js";
 import { issuedIn } from "../../state/pki.js";
 import type { CaDatabase, Issued, RetiredCertificate } from "./issued.js";
 import { domainOf, pendingRevocations } from "./issued.js";
-import { organizationOf } from "./revocation.js";
 import { organizationsOf, rotationOf } from "./rotation.js";
 
-/** What the channels lack. */
-export interface Unpublished {
-  readonly revocations: readonly Revocation[];
-  /** Whether a client CA has a new CRL. */
-  readonly hasClientCrl: boolean;
-}
-
-/** @param fabric with the recorded revocations and CRLs */
-export function unpublishedIn(fabric: FabricPlan, issued: Issued): Unpublished {
-  const crls = organizationsOf(fabric).flatMap(({ clientCas }) => clientCas?.crls ?? []);
-  return {
-    revocations: pendingRevocations({ ...issued, revoked: fabric.revoked }),
-    hasClientCrl: crls.some((one) => !issued.publishedClientCrls?.includes(one)),
-  };
+/** Returns the revocations that no update has completed. @param fabric with the recorded revocations */
+export function unpublishedIn({ revoked }: FabricPlan, issued: Issued): Revocation[] {
+  return pendingRevocations({ ...issued, revoked });
 }
 
 /** What an update publishes. */
 export interface Publication {
-  readonly unpublished: Unpublished;
-  /** The revocations that can be signed in this update. */
-  readonly signed: readonly Revocation[];
-  /** Those of them that the channels get after the nodes were updated. */
+  readonly unpublished: readonly Revocation[];
+  /** The revocations that the channels get after the nodes were updated. */
   readonly published: readonly Revocation[];
   /** The names of the organisations whose CAs or CRLs the last action publishes. If there are none, it is omitted. */
   readonly organizations: readonly string[];
@@ -50,16 +38,11 @@ export function planPublication(
   retired: readonly RetiredCertificate[],
   held: readonly string[],
 ): Publication {
-  const { revoked, caRotations, failedSigners = [] } = fabric;
+  const { revoked, caRotations } = fabric;
   const issued = issuedIn(status);
   const unpublished = unpublishedIn(fabric, issued);
-  const signed = revoked.filter(
-    ({ identity }) => !failedSigners.includes(organizationOf(fabric, identity)?.name ?? ""),
-  );
   // A held orderer still signs blocks with its revoked key, and nobody would accept them.
-  const published = signed.filter(
-    (one) => !held.includes(one.identity) || !unpublished.revocations.includes(one),
-  );
+  const published = revoked.filter((one) => !held.includes(one.identity) || !unpublished.includes(one));
   const retiredCas = retired.filter(({ name, issuer, isCa }) => isCa || name === issuer);
   // A cancelled rotation has no entry, but its CAs must leave every channel.
   const domains = [...published.map(({ identity }) => identity), ...retiredCas.map(({ name }) => name)].map(
@@ -73,7 +56,6 @@ export function planPublication(
   const isPartial = held.length > 0;
   return {
     unpublished,
-    signed,
     published,
     organizations: organizations.map(({ name }) => name),
     completes: {
@@ -86,13 +68,16 @@ export function planPublication(
   };
 }
 
-/**
- * Returns the entries of the CRLs that can be published before the nodes are updated. The key of a node that is in use
- * waits, because the node must get its next key first.
- */
-export function beforeNodes({ unpublished, signed }: Publication, nodesInUse: readonly string[]) {
-  const waiting = signed.filter(
-    (one) => unpublished.revocations.includes(one) && nodesInUse.includes(one.identity),
-  );
-  return { listed: signed.filter((one) => !waiting.includes(one)), waiting };
+/** Returns the entries whose keys these admins sign or read with. Such a key cannot publish its own revocation. */
+export function signingRevocations(
+  entries: readonly Revocation[],
+  admins: readonly SigningIdentity[],
+): Revocation[] {
+  const keys = admins
+    .flatMap(({ certificate, privateKey }) => [
+      certificate,
+      ...(typeof privateKey === "string" ? [] : [privateKey.monitor.certificate]),
+    ])
+    .map((pem) => summarize(pem).key);
+  return entries.filter(({ key }) => keys.includes(key));
 }

@@ -115,6 +115,12 @@ export function reconcileRevocations(
   };
 }
 
+/** Returns the errors in the entries of `fabric.revoked` themselves. */
+export function mistakenEntries(plan: PlanWithFabric, issued: Issued): Finding[] {
+  const ids = [revocationMismatch.id, revokedConsenter.id];
+  return reconcileRevocations(plan, issued).findings.filter(({ rule }) => ids.includes(rule));
+}
+
 /** Checks whether a channel configuration lists this key for a BFT consenter. A consenter cannot change its key. */
 export function isConsenterKey(fabric: FabricPlan, issued: Issued, { identity, key }: Revocation): boolean {
   return (

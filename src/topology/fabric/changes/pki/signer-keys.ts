@@ -5,9 +5,9 @@ import { summarize } from "../../../../protocols/formats/certificate-summary.js"
 import { caLabel } from "../../../changes/ca-rotation.js";
 import { appliedPlan } from "../../../plan/model/plan.js";
 import type { Rule, UpdateRule } from "../../../rules/rule.js";
-import type { FabricPlan, PlannedOrganization, PlanWithFabric } from "../../plan/types.js";
+import type { FabricPlan, PlannedOrganization } from "../../plan/types.js";
 import { issuedIn } from "../../state/pki.js";
-import { domainOf, type Issued, nextGeneration } from "./issued.js";
+import { type Issued, nextGeneration } from "./issued.js";
 import { casOf, organizationsOf, retiredCertificates, rotationOf } from "./rotation.js";
 
 /** A key that an update takes from a signer. */
@@ -62,41 +62,6 @@ export function signerKeys(
   if (stored && !stored.isExternal) return cas;
   const name = caLabel("admin", generation);
   return [{ kind: "admin", name, commonName, fingerprint: stored?.fingerprint, isOptional: false }, ...cas];
-}
-
-/**
- * Marks these organisations' signers as failed, and omits their revocations and rotation phases that no update has started.
- * Use the plan only in an update that ends before its preflight, because their nodes lack files.
- */
-export function withoutNewSignatures(
-  plan: PlanWithFabric,
-  failed: readonly PlannedOrganization[],
-  issued: Issued,
-): PlanWithFabric {
-  const { caRotations, ...fabric } = plan.networks.fabric;
-  const revoked = fabric.revoked.filter(
-    ({ identity, key }) =>
-      issued.revoked.some((one) => one.key === key) ||
-      failed.every(({ domain }) => domain !== domainOf(identity)),
-  );
-  const hasFailed = (name: string) => failed.some((one) => one.name === name);
-  const phases = [
-    ...Object.entries(caRotations ?? {}).filter(([name]) => !hasFailed(name)),
-    ...Object.entries(issued.caRotations ?? {}).filter(([name]) => hasFailed(name)),
-  ];
-  const failedSigners = failed.map(({ name }) => name);
-  return {
-    ...plan,
-    networks: {
-      ...plan.networks,
-      fabric: {
-        ...fabric,
-        failedSigners,
-        revoked,
-        ...(phases.length > 0 && { caRotations: Object.fromEntries(phases) }),
-      },
-    },
-  };
 }
 
 /** Returns the path of an organisation's `signer` below `fabric`. */

@@ -1,9 +1,9 @@
 import * as pulumi from "@pulumi/pulumi";
+import { ActionResource } from "../../src/program/action.js";
+import type { DeploymentTarget } from "../../src/program/deployment-target.js";
+import type { DeployedNetwork, NetworkComponent, NetworkComponents } from "../../src/program/network-type.js";
 import type { Plan } from "../../src/topology/plan/model/plan.js";
-import { ActionResource } from "../action.js";
-import type { DeploymentTarget } from "../deployment-target.js";
-import type { DeployedNetwork, NetworkComponent, NetworkComponents } from "../network-type.js";
-import { Quorum } from "../quorum/quorum.js";
+import { Quorum } from "../quorum.js";
 
 class ToyNetwork extends pulumi.ComponentResource implements NetworkComponent {
   readonly #plan: Plan;

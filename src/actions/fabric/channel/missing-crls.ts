@@ -1,0 +1,141 @@
+import { configOf } from "../../../protocols/fabric/blocks/index.js";
+import { type PublicOrganization, withCrls } from "../../../protocols/fabric/blocks/msp.js";
+import { failFast } from "../../../runtime/connection-pool.js";
+import { withRuntime } from "../../../runtime/create-runtime.js";
+import { inParallel } from "../../../runtime/in-parallel.js";
+import type { Runtime } from "../../../runtime/runtime.js";
+import { logWarning } from "../../../runtime/scope.js";
+import { messageOf } from "../../../runtime/ssh/errors.js";
+import { notInForce, type RevokedCertificate } from "../../../topology/fabric/changes/pki/trust.js";
+import type { Action } from "../../action.js";
+import { SignerError } from "../../signer-error.js";
+import { recordLateExposure } from "../ledger/revocation-check.js";
+import type { ConfigureChannelSecrets } from "../specs.js";
+import type { ChannelOrderers } from "./channel-orderers.js";
+import { orderersOf, type PublishCrlsSpec } from "./publish-crls.js";
+import { revalidatePeers } from "./revalidate-peers.js";
+
+/** What {@link publishMissing} has found and done in a channel. */
+export interface PublicationResult {
+  readonly channel: string;
+  /** The certificates that the channel accepted, if it could be read and there were any. */
+  readonly accepted?: readonly RevokedCertificate[];
+  /** Set if it may still accept them. */
+  readonly error?: string;
+}
+
+export interface MissingCrlsSpec extends Omit<PublishCrlsSpec, "managed" | "serials" | "organizations"> {
+  readonly revoked: readonly RevokedCertificate[];
+}
+
+export interface MissingCrlsSecrets extends ConfigureChannelSecrets {
+  /** Returns an organisation's CAs with their CRLs. It is called only if a channel lacks them, because it may need a signer. */
+  crlsOf(mspId: string): Promise<PublicOrganization>;
+}
+
+interface AllChannelsSpec extends MissingCrlsSpec {
+  readonly channels: readonly string[];
+  readonly volumes: Parameters<typeof recordLateExposure>[0];
+  /** The MSP IDs that have revoked a node which is no longer deployed. */
+  readonly withRemovedNodes: readonly string[];
+}
+
+/** Runs {@link publishMissing} for each channel. Its secrets hold a function, so it runs only in the caller's process. */
+export const publishMissingCrls: Action<AllChannelsSpec, MissingCrlsSecrets, PublicationResult[]> = {
+  run: ({ channels, volumes, withRemovedNodes, ...spec }, secrets) =>
+    withRuntime((runtime) => {
+      const record = oneAtATime((channel, lost) => recordLateExposure(volumes, channel, lost));
+      return inParallel(4, channels, async (channel) => {
+        const result = await publishMissing(channel, spec, record, secrets, runtime);
+        for (const mspId of result.error === undefined ? withRemovedNodes : [])
+          await orderersOf(channel, spec, secrets, runtime)
+            .then((orderers) => revalidatePeers(orderers, mspId))
+            .catch((cause: unknown) =>
+              logWarning(
+                `${channel}: a restarted peer may find no other endorser until the next block: ${messageOf(cause)}`,
+              ),
+            );
+        return result;
+      });
+    }, failFast),
+};
+
+type RecordLoss = (channel: string, lost: readonly RevokedCertificate[]) => Promise<void>;
+
+/** On Kubernetes, the records of all channels would use the same helper pods. */
+function oneAtATime(record: RecordLoss): RecordLoss {
+  let last: Promise<unknown> = Promise.resolve();
+  return (channel, lost) => {
+    const recorded = last.then(() => record(channel, lost));
+    last = recorded.catch(() => {});
+    return recorded;
+  };
+}
+
+/**
+ * Adds CRLs to a channel if it accepts one of these certificates. It leaves nothing else changed, so it is safe after any
+ * return to older data.
+ * @param record runs before revocations that were in force are published again, because afterwards nothing shows that the
+ * channel had lost them. A new revocation alone does not wait for it
+ */
+export async function publishMissing(
+  channel: string,
+  spec: MissingCrlsSpec,
+  record: RecordLoss,
+  secrets: MissingCrlsSecrets,
+  runtime: Runtime,
+): Promise<PublicationResult> {
+  const connect = () => orderersOf(channel, spec, secrets, runtime);
+  let accepted: RevokedCertificate[] = [];
+  try {
+    let orderers = await connect();
+    accepted = notInForce(spec.revoked, configOf(await orderers.configBlock()).root);
+    if (accepted.length === 0) return { channel };
+    const lost = accepted.filter(({ wasEnforced }) => wasEnforced);
+    if (lost.length > 0) {
+      await record(channel, lost);
+      // The deadline starts again.
+      orderers = await connect();
+    }
+    await revoke(accepted, orderers, secrets.crlsOf).catch((error: unknown) => {
+      const mspIds = new Set(accepted.map(({ mspId }) => mspId));
+      if (!(error instanceof SignerError) || mspIds.size === 1) throw error;
+      // The other organisations do not need the signer that failed.
+      return revokeByOrganization(accepted, connect, secrets.crlsOf);
+    });
+    return { channel, accepted };
+  } catch (error) {
+    return { channel, ...(accepted.length > 0 && { accepted }), error: messageOf(error) };
+  }
+}
+
+/** {@link revoke} with one update for each organisation. @throws the first error, after all have been tried */
+async function revokeByOrganization(
+  revoked: readonly RevokedCertificate[],
+  connect: () => Promise<ChannelOrderers>,
+  crlsOf: MissingCrlsSecrets["crlsOf"],
+): Promise<void> {
+  const errors: unknown[] = [];
+  for (const mspId of new Set(revoked.map((certificate) => certificate.mspId))) {
+    const own = revoked.filter((certificate) => certificate.mspId === mspId);
+    await revoke(own, await connect(), crlsOf).catch((error: unknown) => errors.push(error));
+  }
+  if (errors.length > 0) throw errors[0];
+}
+
+/** Adds CRLs until the channel rejects all of these certificates. */
+async function revoke(
+  revoked: readonly RevokedCertificate[],
+  orderers: ChannelOrderers,
+  crlsOf: MissingCrlsSecrets["crlsOf"],
+): Promise<void> {
+  for (;;) {
+    const { config, root } = configOf(await orderers.configBlock());
+    const accepted = notInForce(revoked, root);
+    if (accepted.length === 0) return;
+    const lacking = await Promise.all([...new Set(accepted.map(({ mspId }) => mspId))].map(crlsOf));
+    const to = withCrls(root, lacking);
+    if (!to) throw new Error("it trusts an earlier CA, for which the stack can sign no CRL");
+    await orderers.change(config, { what: "CRLs change", to });
+  }
+}

@@ -1,0 +1,85 @@
+import { readFileSync, writeFileSync } from "node:fs";
+import { expect, onTestFinished, test, vi } from "vitest";
+import * as prompts from "../../src/cli/output/prompt.js";
+import * as currentState from "../../src/operations/stack/current-state.js";
+import { storedJournal } from "../support/state/stored.js";
+import { withKeys } from "./support/revocations.js";
+import { FakeStack } from "./support/stack.js";
+
+const [user, admin, peer] = ["User1@org1.example.com", "Admin@org1.example.com", "peer0.org1.example.com"];
+
+async function revoking(...identities: string[]) {
+  const stack = new FakeStack();
+  const network = withKeys(stack);
+  for (const identity of identities) await stack.expectSuccess(`certs revoke ${identity}`);
+  return { stack, ...network };
+}
+
+test("without a terminal, certs revoke only edits the file, and certs publish updates each channel once", async () => {
+  const { stack, revokedIn } = await revoking(user);
+  expect(stack.effects.all).toEqual([]);
+  expect(await stack.expectSuccess("certs publish")).toContain(`trade has the revocations of ${user}`);
+  expect(stack.effects.all.toSorted()).toEqual(["update audit", "update trade"]);
+  expect(["trade", "audit"].map(revokedIn)).toEqual([[user], [user]]);
+  expect(await stack.expectSuccess("certs publish")).toContain("every channel has the revocations already");
+  expect(stack.effects.all).toEqual([]);
+});
+
+test.each([
+  { answer: "yes", revoked: [user] },
+  { answer: "", revoked: [] },
+])("in a terminal, the answer '$answer' to certs revoke publishes $revoked", async ({ answer, revoked }) => {
+  const { stack, revokedIn } = await revoking();
+  const { isTTY } = process.stdin;
+  process.stdin.isTTY = true;
+  onTestFinished(() => void Object.assign(process.stdin, { isTTY }));
+  const question = vi.fn().mockResolvedValueOnce(user).mockResolvedValueOnce(answer);
+  vi.spyOn(prompts, "createPrompt").mockReturnValue({ question, close() {} } as never);
+  expect(await stack.run(`certs revoke ${user}`, [])).toMatchObject({ status: 0 });
+  expect(question).toHaveBeenLastCalledWith(expect.stringContaining("Publish the revocation now?"));
+  expect(revokedIn("trade")).toEqual(revoked);
+});
+
+test.each<[string, (stack: FakeStack) => unknown]>([
+  ["a server is off", ({ nodes }) => Object.assign(nodes.get("peer1"), { isUnreachable: true })],
+  ["another operator holds the lease", (stack) => Object.assign(stack, { isLeased: true })],
+  ["a rebuild is unfinished", ({ resources }) => resources.push(storedJournal("recover node", "waiting"))],
+  ["the image archives are missing", ({ images }) => images.mockRestore()],
+])("a revocation is published although %s", async (_, arrange) => {
+  const { stack, revokedIn } = await revoking(user);
+  arrange(stack);
+  await stack.expectSuccess("certs publish");
+  expect(revokedIn("trade")).toEqual([user]);
+});
+
+test("a key that is in use is left to the update, until its node is stopped", async () => {
+  const { stack, revokedIn } = await revoking(user, admin, peer);
+  const { status, output } = await stack.run("certs publish");
+  expect([status, revokedIn("trade")]).toEqual([3, [user]]);
+  for (const identity of [admin, peer]) expect(output).toContain(`the key of ${identity} still works until`);
+  stack.nodes.get("peer0").status = "exited";
+  await stack.run("certs publish");
+  expect(revokedIn("trade")).toEqual([user, peer]);
+});
+
+test("a channel that fails delays no other, and the command converges when it is repeated", async () => {
+  const { stack, channels, revokedIn } = await revoking(user);
+  channels.rejecting.add("audit");
+  await stack.expectFailure("certs publish", `the revocation of ${user} is not in force in audit`);
+  expect(["trade", "audit"].map(revokedIn)).toEqual([[user], []]);
+  channels.rejecting.clear();
+  await stack.expectSuccess("certs publish");
+  expect(stack.effects.all).toEqual(["update audit"]);
+});
+
+test("an entry with the key of another identity publishes nothing", async () => {
+  const { stack } = await revoking(peer);
+  writeFileSync(stack.file, readFileSync(stack.file, "utf8").replace(peer, user));
+  await stack.expectRefusal("certs publish", "fabric.revoked");
+});
+
+test("a stale state publishes nothing", async () => {
+  const { stack } = await revoking(user);
+  vi.spyOn(currentState, "refuseStaleComparison").mockRejectedValue(new Error("the state is out of date"));
+  await stack.expectRefusal("certs publish", "out of date");
+});
