@@ -2,9 +2,9 @@ import * as pulumi from "@pulumi/pulumi";
 import type { ResourceType } from "../src/actions/registry.js";
 import { type Finding, hasErrors } from "../src/config/findings.js";
 import { ConfigurationError } from "../src/config/load.js";
-import type { ActionCall } from "../src/program/action.js";
 import { ActionResource, runCheck, runsOnce } from "../src/program/action.js";
 import type { Mode } from "../src/program/mode.js";
+import type { PossibleTransition } from "../src/program/network-type.js";
 import { runError } from "../src/program/run-error.js";
 import {
   currentGenesisSettings,
@@ -30,21 +30,6 @@ export interface GenesisStateArgs<Values extends Desired, Desired = Values> {
   };
   /** Changes to genesis settings that a running network supports, in the order in which they can occur. */
   readonly transitions: readonly PossibleTransition<Values, Desired>[];
-}
-
-/**
- * A change to genesis settings. Whether it applies is computed from the values recorded at bootstrap, which never
- * change. Its action therefore stays registered in all later updates. Like the bootstrap action, that action is protected and
- * ignores input changes.
- */
-export interface PossibleTransition<Values, Desired = Values> {
-  /**
-   * Returns the transition from the current values to the desired ones, or undefined if it does not apply. Previews use
-   * this result, because the action has no output yet.
-   */
-  readonly expected: (now: Values, desired: Desired) => Transition<Values> | undefined;
-  /** Returns an action that verifies that the transition has been performed, and prints it as the action's output. */
-  readonly verification: (expected: Transition<Values>) => ActionCall<ResourceType>;
 }
 
 /**

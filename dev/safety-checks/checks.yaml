@@ -994,7 +994,7 @@ src/program/revision.ts:
     title: checks the lease again
 
 src/program/teardown.ts:
-  - call: refuseReplacement(
+  - call: refuseReplacement(destroyCheckName
     instead: '{}'
     test: test/resources/unsafe.test.ts
     title: does not replace destroy-check

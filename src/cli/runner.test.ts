@@ -487,6 +487,7 @@ const mutating: Record<string, Example> = {
     prompts: true,
     given: pausePeer,
   },
+  "certs publish": { args: "", shows: "nothing to publish" },
   "service start": { args: "kafka1", shows: "to be started: kafka1" },
   "network hibernate": {
     args: "--accept=unread-ledger",
@@ -737,6 +738,7 @@ describe("the help", () => {
     "sdk",
     "network migrate",
     "recover quorum",
+    "certs publish",
     ...["org export", "org import", "channel remove"],
   ];
 

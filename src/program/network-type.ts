@@ -1,9 +1,12 @@
 import type * as pulumi from "@pulumi/pulumi";
+import type { ResourceType } from "../actions/registry.js";
 import type { TlsClient } from "../actions/tls-over.js";
 import type { NetworkKey } from "../config/networks.js";
+import type { Transition } from "../topology/changes/genesis-settings.js";
 import type { Plan } from "../topology/plan/model/plan.js";
 import type { EnforcedTrust, TrustByLedger } from "../topology/plan/monitoring/trust.js";
 import type { PackageSecrets } from "../topology/plan/package-secrets.js";
+import type { ActionCall } from "./action.js";
 import type { DeploymentTarget } from "./deployment-target.js";
 import type { Material } from "./service/material.js";
 import type { CheckedStack } from "./stack.js";
@@ -76,4 +79,19 @@ export interface NetworkComponents {
    * The parent and the prefix are both part of those resources' URNs.
    */
   readonly ownsSharedResources?: true;
+}
+
+/**
+ * A change to genesis settings. Whether it applies is computed from the values recorded at bootstrap, which never
+ * change. Its action therefore stays registered in all later updates. Like the bootstrap action, that action is protected and
+ * ignores input changes.
+ */
+export interface PossibleTransition<Values, Desired = Values> {
+  /**
+   * Returns the transition from the current values to the desired ones, or undefined if it does not apply. Previews use
+   * this result, because the action has no output yet.
+   */
+  readonly expected: (now: Values, desired: Desired) => Transition<Values> | undefined;
+  /** Returns an action that verifies that the transition has been performed, and prints it as the action's output. */
+  readonly verification: (expected: Transition<Values>) => ActionCall<ResourceType>;
 }

@@ -58,7 +58,9 @@ const otherReferences = {
   "src/program/fabric/data-directories.ts": 1,
   "components/monitoring/monitoring.ts": 1,
   "src/program/service/data-guard.ts": 1,
-  "components/wefe/federation.ts": 3,
+  "components/wefe/federation.ts": 1,
+  "components/wefe/files.ts": 1,
+  "components/wefe/sides.ts": 1,
 };
 
 /** Counts the uses of the functions that tell pods from servers, and the reads of a `cluster` property. */

@@ -86,8 +86,9 @@ function knowsStateFormat(node: ts.Node): boolean {
 }
 
 test("only the state modules match the types of resources", () => {
-  // Components register their own types.
-  const exempt = /^(components\/|src\/state\/|src\/topology\/(fabric|fisco|wefe)\/state(\/|\.ts$))/;
+  // Components register their own types, and the program reads the state from the engine.
+  const exempt =
+    /^(components\/|src\/program\/previous-state|src\/state\/|src\/topology\/(fabric|fisco|wefe)\/state(\/|\.ts$))/;
   expect(violations(exempt, knowsStateFormat)).toEqual([]);
 });
 

@@ -27,6 +27,7 @@ import { storedAction, storedJournal, storedRecord } from "../support/state/stor
 import { settingsOf } from "../support/topology/stack.js";
 import { withTarget } from "./support/examples.js";
 import { shareTrade, staleState } from "./support/refusals.js";
+import { withKeys } from "./support/revocations.js";
 import { FakeStack, type Situation, stackWithBackup } from "./support/stack.js";
 import { stacks } from "./support/stacks.js";
 import { at, type Command, loseLease, node, refused, stackFor, stops } from "./support/unsafe.js";
@@ -277,8 +278,7 @@ describe("a start on ledgers that have lost a revocation", () => {
 
   test("stops the orderers again if the publication fails after their start", async () => {
     const stack = withStopped([...orderers, ...peers]);
-    stack.outputs.operations = { organizations: [], channels: [], orderers: {} };
-    stack.effects.before("start orderer0", () => delete stack.outputs.operations);
+    withKeys(stack).channels.rejecting.add("trade");
     await stack.expectFailure("service start", "cannot be published");
     expect(stack.effects.matching(/orderer0|peer/)).toEqual(["start orderer0", "stop orderer0"]);
   });

@@ -34,7 +34,10 @@ test("pins are written on request and match afterwards", () => {
   expect(readFileSync(file, "utf8")).toBe("kafka1: 4567\n");
 });
 
-test("only the resource lists are vitest snapshots, so -u cannot update the pins", () => {
+test("only the resource lists and trees are vitest snapshots, so -u cannot update the pins", () => {
   const text = readFileSync(join(import.meta.dirname, "golden.test.ts"), "utf8");
-  expect(text.match(/expect\(.*\)\.toMatch\w+/g)).toEqual(["expect(resources).toMatchFileSnapshot"]);
+  expect(text.match(/expect\(.*\)\.toMatch\w+/g)).toEqual([
+    "expect(resources).toMatchFileSnapshot",
+    "expect(readme).toMatchFileSnapshot",
+  ]);
 });

@@ -24,6 +24,7 @@ import { kafkaQuorum } from "../../topology/fabric/plan/ordering/kafka/brokers.j
 import { ordererQuorum } from "../../topology/fabric/plan/ordering/orderer.js";
 import type { PlanWithFabric } from "../../topology/fabric/plan/types.js";
 import { issuedIn } from "../../topology/fabric/state/pki.js";
+import { storedAdmins } from "../../topology/fabric/state/signing-keys.js";
 import type { PlannedService } from "../../topology/plan/model/service.js";
 import { type CommandContext, quorumWithClient } from "../command-context.js";
 import type { StartGuard } from "../command-hooks.js";
@@ -129,11 +130,14 @@ class RevocationGuard implements StartGuard {
     return (await Promise.all(working)).every(Boolean);
   }
 
-  /** Returns the decrypted status. @throws Error if it cannot be read, or a signer fails */
+  /** Returns the decrypted status. @throws Error if it lacks the keys, or a signer fails */
   async #requireKeys(): Promise<Status> {
     const [problem] = (await checkSigners(this.#context.plan, this.#status)).findings;
     if (problem) throw new Error(`${problem.path}: ${problem.message}`);
-    return statusIn(await exportDecrypted(this.#stackRef));
+    const status = statusIn(await exportDecrypted(this.#stackRef));
+    if (storedAdmins(this.#context.plan.networks.fabric, status).length === 0)
+      throw new Error("the state has no admin's key");
+    return status;
   }
 
   async #publish(): Promise<void> {

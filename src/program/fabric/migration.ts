@@ -1,5 +1,4 @@
 import type * as pulumi from "@pulumi/pulumi";
-import type { PossibleTransition } from "../../../components/genesis-state.js";
 import { watchedQuorum } from "../../actions/gates/member.js";
 import { entryOf } from "../../state/journal.js";
 import type { Status } from "../../state/status.js";
@@ -9,6 +8,7 @@ import { kafkaToRaft, raftToBft } from "../../topology/fabric/changes/migration/
 import { ordererQuorum } from "../../topology/fabric/plan/ordering/orderer.js";
 import type { PlanWithFabric } from "../../topology/fabric/plan/types.js";
 import { ActionResource } from "../action.js";
+import type { PossibleTransition } from "../network-type.js";
 import { adminDeadlineSeconds } from "./locations.js";
 import { administrators, type OrderingService, ordererAdmins, ordererInputs } from "./ordering.js";
 import type { OwnOrganization } from "./organization.js";

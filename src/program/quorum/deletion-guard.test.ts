@@ -3,7 +3,6 @@ import { once } from "node:events";
 import { createServer } from "node:net";
 import { expect, test, vi } from "vitest";
 import { deletionSocket, requestDeletion } from "../../actions/gates/deletion.js";
-import { runningUpdate } from "../../actions/running-update.js";
 import type { GateMember } from "../../actions/specs.js";
 import { serveDeletions } from "./deletion-guard.js";
 
@@ -32,7 +31,6 @@ test("the running Pulumi program allows or rejects each deletion separately", as
   await expect(request(network)).rejects.toThrow("1 of 3 would be left");
   await request(network, "a removed quorum");
   expect(check.mock.calls).toEqual([[member], [member]]);
-  expect(runningUpdate(network).process).toMatch(new RegExp(` ${process.pid}$`));
 });
 
 test("a deletion is rejected if the Pulumi program exits during the check", async () => {

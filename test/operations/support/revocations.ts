@@ -38,7 +38,7 @@ const resourcesOf = (prefix: string, { key, keyPem, pem }: Issued) => [
 export function withKeys(stack: FakeStack) {
   stack.resources.push(
     ...["ca", "tlsca"].flatMap((kind) => [
-      ...resourcesOf(`Orderer-${kind}`, ordererOrg.ca),
+      ...resourcesOf(`OrdererOrg-${kind}`, ordererOrg.ca),
       ...resourcesOf(`Org1-${kind}`, org1.ca),
     ]),
     ...[...certificates].flatMap(([name, one]) =>

@@ -7,7 +7,7 @@ export function sidesOf({ networks: { wefe } }: Plan): WefeSidePlan[] {
   return wefe ? [...(wefe.union.kind === "placed" ? [wefe.union] : []), ...wefe.members] : [];
 }
 
-/** Returns a side's services in the manual's order, except that each follows those that its compose file depends on. */
+/** Returns a side's services in the order of WeFe's deployment manual, except that each follows those that its compose file depends on. */
 export function inStartOrder(side: WefeSidePlan, { services }: Plan): PlannedService[] {
   const own = side.services.flatMap((name) => services.find((one) => one.name === name) ?? []);
   const ordered = new Set<PlannedService>();
