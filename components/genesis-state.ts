@@ -2,6 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import type { ResourceType } from "../src/actions/registry.js";
 import { type Finding, hasErrors } from "../src/config/findings.js";
 import { ConfigurationError } from "../src/config/load.js";
+import type { ActionCall } from "../src/program/action.js";
 import { ActionResource, runCheck, runsOnce } from "../src/program/action.js";
 import type { Mode } from "../src/program/mode.js";
 import type { PossibleTransition } from "../src/program/network-type.js";

@@ -1,9 +1,11 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { readerOf } from "../../src/actions/fabric/reader.js";
 import * as prompts from "../../src/cli/output/prompt.js";
+import { readOperations } from "../../src/operations/fabric/operations.js";
 import * as currentState from "../../src/operations/stack/current-state.js";
 import { storedJournal } from "../support/state/stored.js";
-import { withKeys } from "./support/revocations.js";
+import { certificates, withKeys } from "./support/revocations.js";
 import { FakeStack } from "./support/stack.js";
 
 const [user, admin, peer] = ["User1@org1.example.com", "Admin@org1.example.com", "peer0.org1.example.com"];
@@ -70,6 +72,25 @@ test("a channel that fails delays no other, and the command converges when it is
   channels.rejecting.clear();
   await stack.expectSuccess("certs publish");
   expect(stack.effects.all).toEqual(["update audit"]);
+});
+
+test.each([
+  { revoked: [], reader: "User1" },
+  { revoked: [user], reader: "Admin" },
+])("with $revoked revoked in the stack file, commands read as $reader", async ({ revoked, reader }) => {
+  const { stack } = await revoking(...revoked);
+  const identities = [admin, user].map((name) => [
+    name.split("@")[0],
+    { certificate: certificates.get(name)?.pem, key: "key" },
+  ]);
+  stack.outputs.operations = { organizations: [{ identities: Object.fromEntries(identities) }] };
+  const { organizations } = await readOperations({
+    stack: "dev",
+    label: "dev",
+    file: stack.file,
+    folder: stack.folder,
+  });
+  expect(organizations.map(readerOf)).toEqual([reader]);
 });
 
 test("an entry with the key of another identity publishes nothing", async () => {

@@ -1,12 +1,13 @@
 import { interactiveDialPolicy } from "../../runtime/connection-pool.js";
 import { OrganizationClient } from "./organization-client.js";
+import { readerOf } from "./reader.js";
 import type { OperatedOrganization, Operations } from "./specs.js";
 
 /** How to act for an organisation. */
 export interface Session {
   readonly operations: Operations;
   readonly deadlineSeconds: number;
-  /** A key of the organisation's `identities`. Default, only for reads: its first user other than Admin, or else Admin. */
+  /** A key of the organisation's `identities`. Default, only for reads: {@link readerOf}. */
   readonly user?: string | undefined;
 }
 
@@ -33,10 +34,7 @@ export function asUser<T>(
     deadlineSeconds,
     trustedBlocks: operations.administrators.trustedBlocks,
   };
-  const [first = "Admin"] = Object.keys(identities)
-    .filter((one) => one !== "Admin")
-    .sort();
-  const identity = identities[user ?? first];
+  const identity = identities[user ?? readerOf(organization)];
   if (!identity) throw new Error(`the stack has no identity for ${name}`);
   return OrganizationClient.use(
     adminContext,

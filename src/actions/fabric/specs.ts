@@ -189,6 +189,8 @@ export interface OperatedOrganization {
   readonly peers: readonly FabricNode[];
   /** Identities by name: `Admin`, `User1`. */
   readonly identities: Readonly<Record<string, { readonly certificate: string; readonly key: PrivateKey }>>;
+  /** Those whose key the stack file revokes. The channels may reject them before an update has issued the next one. */
+  readonly revoked?: readonly string[];
   /** The certificates of the users that hold their own key. */
   readonly requested?: Readonly<Record<string, string>>;
 }

@@ -1,4 +1,5 @@
 import type { OrganizationClient } from "../../actions/fabric/organization-client.js";
+import { readerOf } from "../../actions/fabric/reader.js";
 import type { OperatedChannel, OperatedOrganization, Operations } from "../../actions/fabric/specs.js";
 import { type Target, targetsIn } from "../../actions/fabric/targets.js";
 import { scaled } from "../../runtime/limits.js";
@@ -120,11 +121,10 @@ export function selectCaller(
   const users = Object.keys(member.identities)
     .sort()
     .map((name) => ({ name }));
-  const byDefault = users.find(({ name }) => name !== "Admin")?.name ?? "Admin";
   const user = selectNamed(
     users,
     `identity with a key in ${member.name} named`,
-    options.user ?? byDefault,
+    options.user ?? readerOf(member),
   ).name;
   return { operations, channel, organization: { ...member, peers }, user };
 }

@@ -1,11 +1,13 @@
 import type { Operations } from "../../actions/fabric/specs.js";
 import { serverOf } from "../../actions/gates/member.js";
+import type { Revocation } from "../../config/fabric/certificates.js";
 import { attributesIn } from "../../protocols/fabric/pki/certificate.js";
 import type { PrivateKey } from "../../protocols/fabric/pki/private-key.js";
 import { summarize } from "../../protocols/formats/certificate-summary.js";
 import { emptyStatus, type Status, statusIn } from "../../state/status.js";
 import { caLabel } from "../../topology/changes/ca-rotation.js";
 import { latestKey, pendingRevocations } from "../../topology/fabric/changes/pki/issued.js";
+import { writtenRevocations } from "../../topology/fabric/changes/pki/trust.js";
 import { everyOrganization, type WrittenOrganization } from "../../topology/fabric/plan/organizations.js";
 import { issuedIn } from "../../topology/fabric/state/pki.js";
 import { appliedPlan } from "../../topology/plan/model/plan.js";
@@ -21,12 +23,24 @@ import { exportState, readOutput, withSharedState } from "../stack/state.js";
  * @throws UsageError when the stack cannot be read, was never deployed, or has no Fabric network.
  */
 export async function readOperations(stackRef: StackRef, timeoutSeconds = 120): Promise<Operations> {
+  const { raw } = readSettings(stackRef);
   // The output has the servers with the logins of the last update.
-  const { fabric } = loadWithLogins(stackRef, readSettings(stackRef).raw).loaded.settings ?? {};
+  const { fabric } = loadWithLogins(stackRef, raw).loaded.settings ?? {};
   const shared = stackRef.state ? stackRef : withSharedState(stackRef);
   const operations = requireFabricOperations(await readOutput(shared, "operations", timeoutSeconds));
   const status = await exportState(shared).then(statusIn, () => emptyStatus);
-  return withServers(withCurrentKeys(operations, status, fabric ? everyOrganization(fabric) : []), status);
+  const current = withCurrentKeys(operations, status, fabric ? everyOrganization(fabric) : []);
+  return withServers(withRevokedUsers(current, writtenRevocations(raw)), status);
+}
+
+function withRevokedUsers(operations: Operations, entries: readonly Revocation[]): Operations {
+  const organizations = operations.organizations.map((organization) => {
+    const revoked = Object.entries(organization.identities).flatMap(([user, { certificate }]) =>
+      entries.some(({ key }) => key === summarize(certificate).key) ? user : [],
+    );
+    return { ...organization, revoked };
+  });
+  return { ...operations, organizations };
 }
 
 /** Adds the deployed servers, so that a command can connect through any peer's own. */

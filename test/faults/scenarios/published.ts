@@ -1,5 +1,6 @@
 import { rm } from "node:fs/promises";
 import { healFaults, injectFault } from "../../../dev/lab/faults/index.js";
+import { retryUntil } from "../../support/load/load.js";
 import { organizationOf, withMycc } from "../edits.js";
 import { interruptCommand } from "../interrupt.js";
 import { publishAgainstClient } from "../publication.js";
@@ -34,6 +35,7 @@ export const revocationPublished: Scenario = {
     await injectFault(lab, "stop", ["s4"], {});
     findings.note(`with a server off: ${await publishAgainstClient(testEnv, "Bob")}`);
     await healFaults(lab, ["s4"]);
+    await retryUntil(Date.now() + 120_000, () => stack.consortium("ledger", "verify"));
 
     const rebuild = ["recover", "node", "bar.org5.example.com", "--with-data", "--yes"];
     const when = (line: string) => line.includes("creating the volumes");

@@ -18,7 +18,7 @@ const identity = (commonName: string, issuer: Issued) =>
     key: generateKeyPairSync("ec", { namedCurve: "P-256" }).privateKey,
   });
 
-const certificates = new Map([
+export const certificates = new Map([
   ["Admin@example.com", identity("Admin@example.com", ordererOrg.ca)],
   ...["Admin@", "User1@", "peer0."].map((one): [string, Issued] => [
     `${one}org1.example.com`,
