@@ -78,7 +78,7 @@ export async function requireCurrent(
       `the state of stack ${stack} is stale: it has revision ${serial}, and the network was updated from a newer state. The network was not changed.`,
       ...newer,
       `Check the backend (pulumi whoami -v), or restore the newest state: pulumi stack import --stack ${stack} --file FILE`,
-      'If that state is lost, see "Stale state" in docs/guides/recovery.md.',
+      "If that state is lost, see docs/recovery/stale-state.md.",
     ].join("\n"),
   );
 }

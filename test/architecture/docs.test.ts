@@ -48,12 +48,14 @@ test("every page and heading that the source code mentions exists", () => {
 
 test("user documentation links only to files that the npm package contains", () => {
   const shipped: string[] = ["README.md", ...JSON.parse(read("package.json")).files];
-  const missing = [...tracked("docs/guides/*.md"), ...tracked("docs/networks/*.md")].flatMap((page) =>
-    [...read(page).matchAll(/\]\(([^):#\s]+)[#)]/g)]
-      .map(([, path]) => join(dirname(page), path ?? ""))
-      .filter((file) => !shipped.some((entry) => file === entry || file.startsWith(`${entry}/`)))
-      .map((file) => `${page}: ${file}`),
-  );
+  const missing = ["guides", "recovery", "networks"]
+    .flatMap((folder) => tracked(`docs/${folder}/*.md`))
+    .flatMap((page) =>
+      [...read(page).matchAll(/\]\(([^):#\s]+)[#)]/g)]
+        .map(([, path]) => join(dirname(page), path ?? ""))
+        .filter((file) => !shipped.some((entry) => file === entry || file.startsWith(`${entry}/`)))
+        .map((file) => `${page}: ${file}`),
+    );
   expect(missing).toEqual([]);
 });
 

@@ -185,7 +185,7 @@ async function synchronize(
     throw new Error(
       `The nodes were not started: ${targets.join(", ")} did not fetch the blocks up to ${height} from ${source} (${messageOf(error)}).\n` +
         `Next: check the p2p ports. If these nodes still run with old certificates, stop them: npx consortium service stop ${targets.join(" ")} --accept outage --stack ${stack}\n` +
-        'Then run the command again; see "FISCO BCOS" in docs/guides/recovery.md.',
+        "Then run the command again; see docs/recovery/fisco.md.",
     );
   });
 }

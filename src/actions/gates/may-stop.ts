@@ -25,7 +25,7 @@ export interface Stop {
   readonly again?: string;
 }
 
-const updateAgain = 'run pulumi up again; see "Quorum check" in docs/guides/recovery.md';
+const updateAgain = 'run pulumi up again; see "Quorum check" in docs/recovery/failed-check.md';
 
 /**
  * Waits until the quorum, and then the channels, can do without a service.

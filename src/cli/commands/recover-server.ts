@@ -21,7 +21,7 @@ The command fails if:
   - the server has protected volumes or data without a replica, and --accept data-loss is missing
 
 Afterwards, run the command that it prints. On a replacement machine, that is npx consortium recover node server:NAME,
-which rebuilds its nodes from the others, or the restore of a service that has no replica. See docs/guides/recovery.md.
+which rebuilds its nodes from the others, or the restore of a service that has no replica. See docs/recovery/lost-server.md.
 
 Examples:
   npx consortium recover server k4 --stack prod --dry-run

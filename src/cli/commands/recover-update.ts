@@ -18,7 +18,7 @@ the state and cause name conflicts in the next pulumi up. This command does the 
 
 On Kubernetes, only steps 3 and 6 are needed, because the next update adopts orphaned objects.
 
-The command fails if the state predates the network's last update. See "Stale state" in docs/guides/recovery.md.
+The command fails if the state predates the network's last update. See docs/recovery/stale-state.md.
 
 The command is refused while it finds an update running. It can rule one out only if the backend is a directory and the
 update ran on this machine. Otherwise, first make sure that no Pulumi process is using the stack. It prints the next command.

@@ -15,7 +15,7 @@ Use this command when a majority of the Raft orderers have lost their data. It d
 If you replaced a failed server, never start the old server again. It has the same orderer keys as its replacement.
 
 If the command is interrupted, run it again. If Pulumi was killed, run npx consortium recover update first.
-See docs/guides/recovery.md.
+See docs/recovery/lost-quorum.md.
 
 Examples:
   npx consortium recover quorum --from orderer0.example.com --stack prod --dry-run

@@ -90,7 +90,7 @@ const restore = (nodes: readonly number[], name: string) =>
   inVolumes(nodes, `rm -rf ./* && tar xf /tmp/${name}.tar`);
 const inConsole = (script: string) => onHost("f1", `docker exec fisco4-fisco-console sh -c '${script}'`);
 
-/** Runs the remedies under "FISCO BCOS" in docs/guides/recovery.md. */
+/** Runs the remedies under docs/recovery/fisco.md. */
 const restored: Scenario = {
   name: "fisco2-restored",
   title:

@@ -74,7 +74,7 @@ async function validateDifferently(stage: ScenarioContext): Promise<void> {
   for (const text of [JSON.stringify(report.findings), stdout + stderr])
     findings.expect(named.test(text), `the first transaction is not named: ${text.slice(-1500)}`);
 
-  // "Forked ledgers" in docs/guides/recovery.md.
+  // docs/recovery/fork.md.
   await stack.consortium("recover", "node", peer, "--with-data", "--yes");
   await expectHealthy(stage);
   findings.note(

@@ -81,7 +81,7 @@ export const raftOrdererMoved: Scenario = episodeScenario(
   ],
 );
 
-/** Follows "Replace a lost server" in docs/guides/recovery.md. */
+/** Follows docs/recovery/lost-server.md. */
 export const serverReplaced: Scenario = episodeScenario(
   {
     name: "server-replaced",

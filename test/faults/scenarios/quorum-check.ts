@@ -8,7 +8,7 @@ import { underLoad } from "../under-load.js";
 
 const name = "quorum-check";
 
-/** Runs the remedies under "Quorum check" in docs/guides/recovery.md. */
+/** Runs the remedies under "Quorum check" in docs/recovery/failed-check.md. */
 export const quorumCheck: Scenario = {
   name,
   title:

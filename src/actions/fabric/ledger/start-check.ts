@@ -107,7 +107,7 @@ export async function startRefusal(spec: StartCheckSpec, open: OpenVolume): Prom
         ? `npx consortium recover quorum --from ${survivor.name} --stack ${spec.stack}`
         : unreadable.length > 0
           ? "restore access to the orderers that cannot be read, which may have these blocks, and run the command again."
-          : 'restore a newer backup of the ordering service, or see "A peer is ahead" in docs/guides/recovery.md.',
+          : 'restore a newer backup of the ordering service, or see "A peer is ahead" in docs/recovery/lost-quorum.md.',
     );
   }
 

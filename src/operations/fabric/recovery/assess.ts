@@ -50,7 +50,7 @@ export async function assess(recovery: Recovery, open: OpenVolume): Promise<Ledg
       .filter(({ problem, shell }) => problem && !shell)
       .map(
         ({ name, problem }) =>
-          `${name} cannot be fenced: ${problem}. See "Lost machines" in docs/guides/recovery.md`,
+          `${name} cannot be fenced: ${problem}. See "Lost machines" in docs/recovery/lost-quorum.md`,
       ),
     ...peers
       .filter(({ problem }) => problem)
@@ -93,7 +93,9 @@ async function blocksAtRisk(
   const found: string[] = [];
   for (const node of [...peers, ...others]) {
     const isPeer = peers.includes(node);
-    const remedy = isPeer ? 'See "A peer is ahead" in docs/guides/recovery.md' : `Use --from ${node.name}`;
+    const remedy = isPeer
+      ? 'See "A peer is ahead" in docs/recovery/lost-quorum.md'
+      : `Use --from ${node.name}`;
     for (const [channel, { height }] of node.ledgers) {
       if (!survivor.ledgers.has(channel) && channels.includes(channel))
         found.push(

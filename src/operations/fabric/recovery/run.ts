@@ -84,7 +84,9 @@ async function observeOrderers(request: OperationRequest<object>, { from, partne
   const { plan, connections, runtime } = context;
   const quorum = plan.quorums.find(({ kind }) => kind === raftRules.kind);
   if (!quorum || !hasFabric(plan))
-    throw new Refused('only Fabric on Raft is supported. See "Kafka and BFT" in docs/guides/recovery.md');
+    throw new Refused(
+      'only Fabric on Raft is supported. See "Kafka and BFT" in docs/recovery/lost-quorum.md',
+    );
   const volumes = ledgerVolumes(plan);
   requireOneOf("--from", from, volumes.orderers);
   const ignored = unreadLedgers(accepted);

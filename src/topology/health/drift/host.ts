@@ -50,7 +50,7 @@ function volumeDrift(
     return drift(
       "present",
       "missing",
-      'the data is lost; read "Lost data" in docs/guides/recovery.md before you run pulumi up',
+      "the data is lost; read docs/recovery/lost-data.md before you run pulumi up",
     );
   if (found === network) return [];
   return drift(

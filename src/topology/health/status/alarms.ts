@@ -115,7 +115,7 @@ export const commonAlarms = {
   "ledger-fork": {
     cause:
       "nodes were started from stale data and have conflicting blocks, or peers have validated a transaction differently; this does not resolve automatically",
-    action: "stop the applications, delete no data, and follow docs/guides/recovery.md",
+    action: "stop the applications, delete no data, and follow docs/recovery/fork.md",
   },
   "start-failed": {
     cause:

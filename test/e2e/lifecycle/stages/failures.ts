@@ -72,7 +72,7 @@ async function browseLedger({ stack }: StageContext, page: Page): Promise<void> 
   await page.getByRole("region", { name: "Signers" }).getByText("verified (admin)").first().waitFor();
 }
 
-/** Follows "Replace a lost server" in docs/guides/recovery.md, for an orderer and the clients' own peer. */
+/** Follows docs/recovery/lost-server.md, for an orderer and the clients' own peer. */
 export const serverLost: Stage = {
   name: "lost server",
   convergence: "always",

@@ -109,14 +109,14 @@ export function planStart(
     return refusal(
       `too many nodes have no data, and they would fork the chain of ${source.name}`,
       empty.map(({ name }) => `${name}: its volume is empty`),
-      'restore a backup of any age into their volumes and run the command again; see "FISCO BCOS" in docs/guides/recovery.md.',
+      "restore a backup of any age into their volumes and run the command again; see docs/recovery/fisco.md.",
     );
   const online = behind.filter((node) => node.running || targets.includes(node));
   if (couldSeal(online) && online.some(({ running }) => !running))
     return refusal(
       `the nodes with stale ledgers could seal a block before they have synchronised with ${source.name}`,
       behind.map(({ name, height }) => `${name}: height ${height} of ${newest}`),
-      `copy the data volume of ${source.name} to these nodes and run the command again; see "FISCO BCOS" in docs/guides/recovery.md.`,
+      `copy the data volume of ${source.name} to these nodes and run the command again; see docs/recovery/fisco.md.`,
     );
   return { sync: { source: source.name, targets: targets.map(({ name }) => name), height: newest } };
 }
