@@ -19,9 +19,9 @@ the package root. Anchors, \`<<\`, \`extends\` and \`include\` are resolved insi
 ${sections.map(([section, keys]) => `## ${titleOf(section)}\n\n${keysTable(keys)}\n`).join("\n")}
 ## Mounts
 
-A path in \`volumes\` is one of three things. **Package content** is a file or a non-empty directory of the package; it is
-uploaded to the server and bind-mounted. **A system file** is \`/etc/localtime\`, \`/etc/timezone\` or a file below
-\`/usr/share/zoneinfo\`; it is mounted read-only. **Data** is any other path, such as a directory that is missing or empty in
+A path in \`volumes\` is one of three things. *Package content* is a file or a non-empty directory of the package; it is
+uploaded to the server and bind-mounted. A *system file* is \`/etc/localtime\`, \`/etc/timezone\` or a file below
+\`/usr/share/zoneinfo\`; it is mounted read-only. *Data* is any other path, such as a directory that is missing or empty in
 the package; it becomes a volume that the stack manages. The Docker socket and system directories are rejected.
 
 ## Package rules
@@ -47,7 +47,7 @@ function keysTable(keys: Readonly<Record<string, ComposeKey>>): string {
 function handlingCells(key: ComposeKey): [string, string] {
   if ("to" in key) return [key.to, ""];
   if ("ignored" in key) return ["(ignored)", key.ignored];
-  return ["**rejected**", `${key.refused}; ${key.remedy}`];
+  return ["rejected", `${key.refused}; ${key.remedy}`];
 }
 
 function rulesTable(rules: readonly RuleDescription[]): string {

@@ -35,7 +35,7 @@ export function wefeTierTable(): string {
   ]);
   const given = sides.map((side) => [
     side,
-    "**total**",
+    "total",
     ...sideTier.options.map((name) => formatSize(wefeHardware(name, side).memoryMiB * mebibyte)),
     "1024",
     "WeFe's deployment defaults; 1/16 of the memory is reserved for the system",
