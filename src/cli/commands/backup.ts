@@ -120,7 +120,7 @@ Restores each saved node into scratch volumes on its own server, and starts it w
 Checks that it opens its ledgers and has the recorded blocks, and that the private data of each valid transaction is saved.
 The running network is not changed. The server removes the copy afterwards, also if this command is killed.
 
-docs/guides/backup.md has the checks for each network type. Services that it cannot start alone are listed as not checked.
+docs/reference/backups.md has the checks for each network type. Services that it cannot start alone are listed as not checked.
 
 Examples:
   npx consortium backup rehearse --stack prod --dry-run

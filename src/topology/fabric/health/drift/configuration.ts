@@ -80,7 +80,7 @@ export function configDrift(
       remedy:
         settings[name] === expected[name] && !remaining.includes(name) && !name.endsWith("/unknown fields")
           ? `pulumi up --replace '**::${channel}-config'`
-          : "pulumi up does not change this setting. If the change is not intended, undo it with a channel update (docs/guides/changes.md#update-a-channel)",
+          : "pulumi up does not change this setting. If the change is not intended, undo it with a channel update (docs/guides/channels.md#undo-another-tools-changes)",
     }));
 }
 
