@@ -70,7 +70,7 @@ export const stackSchema = z.strictObject({
     .optional()
     .meta({
       description:
-        "Settings of `npx consortium backup` and `restore`. They deliver the image `restic` to the servers. Outside the trial tier, a new stack needs them, or `none` to run without backups.",
+        "Settings of the `npx consortium backup` commands. They deliver the image `restic` to the servers. Outside the trial tier, a new stack needs them, or `none` to run without backups.",
       remedy: "follow docs/guides/backup.md, or write none to run without backups",
     }),
   monitoring: monitoring.optional().meta({

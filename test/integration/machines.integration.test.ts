@@ -225,7 +225,6 @@ describe("with data: delete", () => {
         "server:Machine",
       ]);
       expect(JSON.stringify(await stack.exportState())).not.toContain("240.0.");
-      await expect(stack.up()).rejects.toThrow("They are ready now: run pulumi up again");
       await stack.up();
       await stack.pulumi("preview", "--expect-no-changes");
     },

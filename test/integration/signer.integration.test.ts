@@ -413,7 +413,7 @@ test("signers that stay down after half an update do not delay another organisat
     /has the revocations of Monitor@example.com\n.*Org0.signer: the signer failed/s,
   );
   await readState();
-  expect(issued.revoked.map(({ key }) => key)).toEqual([...recorded, monitor].map((one) => one?.key));
+  expect(issued.revoked.map(({ key }) => key)).toEqual(recorded.map(({ key }) => key));
 });
 
 test("the CA keys that are lost after that half update can be replaced", async () => {

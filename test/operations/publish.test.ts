@@ -1,10 +1,13 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { readerOf } from "../../src/actions/fabric/reader.js";
+import { SignerError } from "../../src/actions/signer-error.js";
 import * as prompts from "../../src/cli/output/prompt.js";
 import { readOperations } from "../../src/operations/fabric/operations.js";
 import * as currentState from "../../src/operations/stack/current-state.js";
+import * as crls from "../../src/protocols/fabric/pki/crl.js";
 import { storedJournal } from "../support/state/stored.js";
+import { ordererOrg } from "./support/channels.js";
 import { certificates, withKeys } from "./support/revocations.js";
 import { FakeStack } from "./support/stack.js";
 
@@ -72,6 +75,19 @@ test("a channel that fails delays no other, and the command converges when it is
   channels.rejecting.clear();
   await stack.expectSuccess("certs publish");
   expect(stack.effects.all).toEqual(["update audit"]);
+});
+
+test("a signer that fails delays no other organisation, and the output says whose key works", async () => {
+  const { stack, revokedIn } = await revoking(user, "User1@example.com");
+  const { crlOf } = crls;
+  vi.spyOn(crls, "crlOf").mockImplementation((certificate, entries) => {
+    if (certificate === ordererOrg.ca.pem) throw new SignerError("the signer failed");
+    return crlOf(certificate, entries);
+  });
+  const { status, output } = await stack.run("certs publish");
+  expect([status, revokedIn("trade")]).toEqual([1, [user]]);
+  expect(output).toContain(`trade has the revocations of ${user}\n`);
+  expect(output).toContain("the revocation of User1@example.com is not in force in trade");
 });
 
 test.each([

@@ -132,11 +132,12 @@ async function publishEntries(
   const secrets = { ...signersOf(plan, admins), crlsOf: crlSigner(fabric, status) };
   const results = await (await actions["publish-missing-crls"]()).run(spec, secrets);
   return {
-    published: results.flatMap(({ channel, accepted, error }) =>
-      accepted && error === undefined ? `${channel} has the revocations of ${holdersText(accepted)}` : [],
+    published: results.flatMap(({ channel, published }) =>
+      published.length > 0 ? `${channel} has the revocations of ${holdersText(published)}` : [],
     ),
-    failures: results.flatMap(({ channel, accepted, error }) => {
+    failures: results.flatMap(({ channel, error, ...result }) => {
       if (error === undefined) return [];
+      const accepted = result.accepted.length > 0 ? result.accepted : undefined;
       const state = accepted ? "is not in force" : "cannot be confirmed";
       const text = `the revocation of ${holdersText(accepted ?? revoked)} ${state} in ${channel}: ${error}`;
       return { channel, accepted, text };

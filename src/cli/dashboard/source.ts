@@ -46,7 +46,10 @@ interface Counter {
 const roundMs = 20_000;
 
 /** Returns the data of `status`, `block` and `tx` for a stack. @param closed ends the counts in the background */
-export function stackSource(stack: StackRef, closed = new AbortController().signal): DashboardSource {
+export function stackSource(
+  stack: StackRef,
+  closed: AbortSignal = new AbortController().signal,
+): DashboardSource {
   // The dashboard outlives updates.
   stack.cache?.end();
   // Reading the state starts Pulumi, and it changes only in an update.

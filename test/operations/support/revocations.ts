@@ -19,7 +19,10 @@ const identity = (commonName: string, issuer: Issued) =>
   });
 
 export const certificates = new Map([
-  ["Admin@example.com", identity("Admin@example.com", ordererOrg.ca)],
+  ...["Admin@example.com", "User1@example.com"].map((one): [string, Issued] => [
+    one,
+    identity(one, ordererOrg.ca),
+  ]),
   ...["Admin@", "User1@", "peer0."].map((one): [string, Issued] => [
     `${one}org1.example.com`,
     identity(`${one}org1.example.com`, org1.ca),

@@ -42,10 +42,14 @@ const results: Record<string, (spec: Spec, secrets: MissingCrlsSecrets) => unkno
   "nodes-in-use": ({ quorums }) => quorums.flatMap(({ members }) => members.map(({ name }) => name)),
   // A simulated channel loses no revocation, so it accepts only the certificates of new ones.
   async "publish-missing-crls"({ channels, revoked }, { crlsOf }) {
-    const accepted = revoked.filter(({ wasEnforced }) => !wasEnforced);
-    const signed = await Promise.allSettled(accepted.map(({ mspId }) => crlsOf(mspId)));
+    const fresh = revoked.filter(({ wasEnforced }) => !wasEnforced);
+    const signed = await Promise.allSettled(fresh.map(({ mspId }) => crlsOf(mspId)));
+    const { fulfilled: published = [], rejected: accepted = [] } = Object.groupBy(
+      fresh,
+      (_, at) => signed[at].status,
+    );
     const error = signed.find((one) => one.status === "rejected")?.reason.message;
-    return channels.map((channel) => ({ channel, ...(accepted.length > 0 && { accepted, error }) }));
+    return channels.map((channel) => ({ channel, published, accepted, error }));
   },
   "untracked-containers": () => [],
   "fisco-committee-preview": () => [],

@@ -115,7 +115,8 @@ describe("against real orderers", () => {
     };
     expect(await publishMissing(channel.name, spec, record, secrets, direct)).toEqual({
       channel: channel.name,
-      accepted: revoked,
+      published: row.isPublished ? revoked : [],
+      accepted: row.isPublished ? [] : revoked,
       error: row.isPublished ? undefined : "killed",
     });
     expect(acceptedAtRecords).toEqual(row.records);

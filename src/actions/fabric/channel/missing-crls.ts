@@ -18,8 +18,10 @@ import { revalidatePeers } from "./revalidate-peers.js";
 /** What {@link publishMissing} has found and done in a channel. */
 export interface PublicationResult {
   readonly channel: string;
-  /** The certificates that the channel accepted, if it could be read and there were any. */
-  readonly accepted?: readonly RevokedCertificate[];
+  /** The certificates that the channel has accepted, and now rejects. */
+  readonly published: readonly RevokedCertificate[];
+  /** Those that it still accepts. Empty also if it could not be read. */
+  readonly accepted: readonly RevokedCertificate[];
   /** Set if it may still accept them. */
   readonly error?: string;
 }
@@ -33,7 +35,7 @@ export interface MissingCrlsSecrets extends ConfigureChannelSecrets {
   crlsOf(mspId: string): Promise<PublicOrganization>;
 }
 
-interface AllChannelsSpec extends MissingCrlsSpec {
+export interface AllChannelsSpec extends MissingCrlsSpec {
   readonly channels: readonly string[];
   readonly volumes: Parameters<typeof recordLateExposure>[0];
   /** The MSP IDs that have revoked a node which is no longer deployed. */
@@ -86,41 +88,36 @@ export async function publishMissing(
   runtime: Runtime,
 ): Promise<PublicationResult> {
   const connect = () => orderersOf(channel, spec, secrets, runtime);
+  const published: RevokedCertificate[] = [];
   let accepted: RevokedCertificate[] = [];
+  const publish = async (certificates: readonly RevokedCertificate[], orderers: ChannelOrderers) => {
+    await revoke(certificates, orderers, secrets.crlsOf);
+    published.push(...certificates);
+    accepted = accepted.filter((one) => !certificates.includes(one));
+  };
   try {
     let orderers = await connect();
     accepted = notInForce(spec.revoked, configOf(await orderers.configBlock()).root);
-    if (accepted.length === 0) return { channel };
+    if (accepted.length === 0) return { channel, published, accepted };
     const lost = accepted.filter(({ wasEnforced }) => wasEnforced);
     if (lost.length > 0) {
       await record(channel, lost);
       // The deadline starts again.
       orderers = await connect();
     }
-    await revoke(accepted, orderers, secrets.crlsOf).catch((error: unknown) => {
-      const mspIds = new Set(accepted.map(({ mspId }) => mspId));
-      if (!(error instanceof SignerError) || mspIds.size === 1) throw error;
+    await publish(accepted, orderers).catch(async (error: unknown) => {
+      const byOrganization = Map.groupBy(accepted, ({ mspId }) => mspId);
+      if (!(error instanceof SignerError) || byOrganization.size === 1) throw error;
       // The other organisations do not need the signer that failed.
-      return revokeByOrganization(accepted, connect, secrets.crlsOf);
+      const errors: unknown[] = [];
+      for (const own of byOrganization.values())
+        await publish(own, await connect()).catch((cause: unknown) => errors.push(cause));
+      if (errors.length > 0) throw errors[0];
     });
-    return { channel, accepted };
+    return { channel, published, accepted };
   } catch (error) {
-    return { channel, ...(accepted.length > 0 && { accepted }), error: messageOf(error) };
+    return { channel, published, accepted, error: messageOf(error) };
   }
-}
-
-/** {@link revoke} with one update for each organisation. @throws the first error, after all have been tried */
-async function revokeByOrganization(
-  revoked: readonly RevokedCertificate[],
-  connect: () => Promise<ChannelOrderers>,
-  crlsOf: MissingCrlsSecrets["crlsOf"],
-): Promise<void> {
-  const errors: unknown[] = [];
-  for (const mspId of new Set(revoked.map((certificate) => certificate.mspId))) {
-    const own = revoked.filter((certificate) => certificate.mspId === mspId);
-    await revoke(own, await connect(), crlsOf).catch((error: unknown) => errors.push(error));
-  }
-  if (errors.length > 0) throw errors[0];
 }
 
 /** Adds CRLs until the channel rejects all of these certificates. */
