@@ -298,9 +298,9 @@ test("a revoked admin needs its next key; commands use it even if the update the
 });
 
 test("a failed signer does not delay another organisation's revocation, whatever it has to sign", async () => {
-  // It passes its check of three keys and then fails, so Ann's next key stays without a certificate.
+  // It signs the CRL, passes its check of three keys and then fails, so Ann's next key stays without a certificate.
   const interrupted = structuredClone(settings);
-  const script = 'echo >>calls; [ $(wc -l <calls) -le 6 ] && exec "$@"';
+  const script = 'echo >>calls; [ $(wc -l <calls) -le 7 ] && exec "$@"';
   const command = ["sh", "-c", script, "sh", ...hsm.signerFor("Org0").command];
   Object.assign(interrupted.fabric, { revoked: [revocationOf("Ann@org0.example.com")] });
   Object.assign(interrupted.fabric.organizations.Org0 ?? {}, { signer: { command } });
