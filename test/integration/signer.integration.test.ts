@@ -331,6 +331,8 @@ test("CA rotations move Org1 to Vault and replace Org0's lost CA key; another co
       caRotations: { Org0: { generation: 2, phase, date }, Org1: { generation: 2, phase, date } },
     });
   enter("trust");
+  // The failed update has published this entry, but has not recorded it.
+  Object.assign(fabric, { revoked: [revocationOf("User1@org1.example.com")] });
   // Two CAs and the CRL of one, for each organisation.
   expect(await up()).toEqual([
     ...Array(4).fill("signer:Certificate"),
