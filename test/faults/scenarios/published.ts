@@ -38,7 +38,7 @@ export const revocationPublished: Scenario = {
     await retryUntil(Date.now() + 120_000, () => stack.consortium("ledger", "verify"));
 
     const rebuild = ["recover", "node", "bar.org5.example.com", "--with-data", "--yes"];
-    const when = (line: string) => line.includes("creating the volumes");
+    const when = (line: string) => line.includes("phase rebuild");
     const { at, text } = await interruptCommand(stack, { how: "kill", when, delayMs: 0 }, ...rebuild);
     findings.expect(at !== undefined, `the rebuild ended before the kill: ${text.slice(-800)}`);
     findings.note(`during an unfinished rebuild: ${await publishAgainstClient(testEnv, "Eve")}`);
