@@ -44,7 +44,7 @@ beforeEach(() => {
   file = join(stack.folder, "proposal.pb");
   stack.outputs.operations = {
     administrators,
-    organizations: [{ name: "Org1", ...org1.msp }],
+    organizations: [{ name: "Org1", ...org1.msp, identities: {} }],
     ordering: [{ name: "Orderer", ...ordererOrg.msp }],
     channels: [{ name: "trade" }],
     orderers: { tlsCaCertificate: ordererOrg.ca.pem },
