@@ -393,7 +393,7 @@ test("a renewal keeps the keys, and its preview calls no signer", async () => {
   expect(await vault.signedDuring(compare)).toEqual([]);
 });
 
-test("signers that stay down after half an update do not delay another organisation's revocation", async () => {
+test("with the signers down after half an update, a CRL that is signed is published, and a key in use is named", async () => {
   // Org0 signs Ann's CRL, which is not recorded. Org1 passes its check and signs Bob's certificate, but not its copy.
   const script = 'echo >>calls-2; [ $(wc -l <calls-2) -le 7 ] && exec "$@"';
   Object.assign(fabric, { certificates: {} });
@@ -412,7 +412,7 @@ test("signers that stay down after half an update do not delay another organisat
   Object.assign(Org0, { signer: { command: ["false"] } });
   await stack.configure(settings);
   await expect(stack.up("--suppress-outputs")).rejects.toThrow(
-    /has the revocations of Monitor@example.com\n.*Org0.signer: the signer failed/s,
+    /Monitor@example.com is not complete.*has the revocations of Ann@org0.example.com\n.*Org0.signer: the signer failed/s,
   );
   await readState();
   expect(issued.revoked.map(({ key }) => key)).toEqual(recorded.map(({ key }) => key));
