@@ -19,7 +19,7 @@ export function announceRevocations(stack: OpenedStack): void {
   const holders = pulumi.runtime.isDryRun() && pendingHolders(stack);
   if (holders)
     warnOnce(
-      `the revocation of ${holders} is pending. The key works until an update has published it, or this command: ${publishCommand()}`,
+      `the revocation of ${holders} is pending. Unless it is published already, the key works until an update has published it, or this command: ${publishCommand()}`,
     );
 }
 
@@ -29,7 +29,7 @@ export function nameWorkingKeys(stack: OpenedStack): (error: unknown) => Promise
     const holders = !pulumi.runtime.isDryRun() && pendingHolders(stack);
     if (holders)
       await pulumi.log.warn(
-        `the error below has stopped this update before the revocation of ${holders}. The key works until you publish that: ${publishCommand()}`,
+        `the error below has stopped this update before the revocation of ${holders}. Unless that is published already, the key works until you run: ${publishCommand()}`,
       );
     throw error;
   };

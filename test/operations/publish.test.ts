@@ -11,7 +11,9 @@ import { ordererOrg } from "./support/channels.js";
 import { certificates, withKeys } from "./support/revocations.js";
 import { FakeStack } from "./support/stack.js";
 
-const [user, admin, peer] = ["User1@org1.example.com", "Admin@org1.example.com", "peer0.org1.example.com"];
+const user = "User1@org1.example.com";
+const admin = "Admin@org1.example.com";
+const peer = "peer0.org1.example.com";
 
 async function revoking(...identities: string[]) {
   const stack = new FakeStack();

@@ -30,10 +30,10 @@ export async function readOperations(stackRef: StackRef, timeoutSeconds = 120): 
   const operations = requireFabricOperations(await readOutput(shared, "operations", timeoutSeconds));
   const status = await exportState(shared).then(statusIn, () => emptyStatus);
   const current = withCurrentKeys(operations, status, fabric ? everyOrganization(fabric) : []);
-  return withServers(withRevokedUsers(current, writtenRevocations(raw)), status);
+  return withServers(markRevokedUsers(current, writtenRevocations(raw)), status);
 }
 
-function withRevokedUsers(operations: Operations, entries: readonly Revocation[]): Operations {
+function markRevokedUsers(operations: Operations, entries: readonly Revocation[]): Operations {
   const organizations = operations.organizations.map((organization) => {
     const revoked = Object.entries(organization.identities).flatMap(([user, { certificate }]) =>
       entries.some(({ key }) => key === summarize(certificate).key) ? user : [],
