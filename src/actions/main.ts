@@ -3,12 +3,13 @@ import { sanitizeStream } from "../runtime/sanitize-stream.js";
 import { messageOf } from "../runtime/ssh/errors.js";
 import { exitWithParent } from "./parent.js";
 import { loadAction } from "./registry.js";
+import { acceptedIn } from "./risks.js";
 
 async function run(name: string): Promise<string> {
   const action = await loadAction(name);
   const { spec, secrets = {} } = JSON.parse(await text(process.stdin));
   const previous = process.env.PULUMI_COMMAND_STDOUT;
-  const result = await action.run(spec, secrets, previous ? JSON.parse(previous) : undefined);
+  const result = await action.run(spec, secrets, previous ? JSON.parse(previous) : undefined, acceptedIn);
   return result === undefined ? "" : `${JSON.stringify(result)}\n`;
 }
 

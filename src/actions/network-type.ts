@@ -16,6 +16,13 @@ export interface SignerCheck {
   readonly unavailable: readonly string[];
 }
 
+/** A command that starts services. */
+export interface Start {
+  readonly plan: Plan;
+  /** The IDs of the risks that the operator has accepted. */
+  readonly accepted: readonly string[];
+}
+
 /** The actions and checks of a network type. */
 export interface NetworkActions {
   readonly actions: Actions;
@@ -26,9 +33,9 @@ export interface NetworkActions {
    * @param recorded the block heights that were recorded at hibernation
    * @throws Error when starting the services with their current data would harm the network
    */
-  checkStart?(plan: Plan, services: readonly PlannedService[], recorded: HeightsByService): Promise<void>;
+  checkStart?(start: Start, services: readonly PlannedService[], recorded: HeightsByService): Promise<void>;
   /** Like {@link checkStart}, but it may change servers, so it does not run in a dry run. */
-  prepareStart?(plan: Plan, services: readonly PlannedService[], recorded: HeightsByService): Promise<void>;
+  prepareStart?(start: Start, services: readonly PlannedService[], recorded: HeightsByService): Promise<void>;
   /** Checks that the external signers can sign what an update of this state needs. Undefined if there are none. */
   checkSigners?(plan: Plan, status: Status): Promise<SignerCheck | undefined>;
   /**

@@ -4,7 +4,7 @@ import type { Plan } from "../topology/plan/model/plan.js";
 import type { PlannedService, ReadyCheck } from "../topology/plan/model/service.js";
 import { fabricActions } from "./fabric/index.js";
 import { fiscoActions } from "./fisco/index.js";
-import type { NetworkActions, SignerCheck } from "./network-type.js";
+import type { NetworkActions, SignerCheck, Start } from "./network-type.js";
 import type { Facts } from "./preflight/facts.js";
 import type { PreflightRow } from "./preflight/report.js";
 import type { PreflightSpec } from "./specs.js";
@@ -30,20 +30,20 @@ export function readyChecksOf(service: PlannedService): readonly ReadyCheck[] | 
 
 /** Runs {@link NetworkActions.checkStart} of every network type. */
 export async function checkStart(
-  plan: Plan,
+  start: Start,
   services: readonly PlannedService[],
   recorded: HeightsByService = {},
 ): Promise<void> {
-  for (const kind of kinds) await kind.checkStart?.(plan, services, recorded);
+  for (const kind of kinds) await kind.checkStart?.(start, services, recorded);
 }
 
 /** Runs {@link NetworkActions.prepareStart} of every network type. */
 export async function prepareStart(
-  plan: Plan,
+  start: Start,
   services: readonly PlannedService[],
   recorded: HeightsByService = {},
 ): Promise<void> {
-  for (const kind of kinds) await kind.prepareStart?.(plan, services, recorded);
+  for (const kind of kinds) await kind.prepareStart?.(start, services, recorded);
 }
 
 /** Runs {@link NetworkActions.checkSigners} of the network type that has signers. */

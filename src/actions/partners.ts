@@ -2,7 +2,7 @@ import type { PartnerCheckSpec } from "../state/deployment.js";
 import type { Status } from "../state/status.js";
 import type { Plan } from "../topology/plan/model/plan.js";
 import type { Action } from "./action.js";
-import { acceptance, acceptedIn } from "./risks.js";
+import { acceptance } from "./risks.js";
 
 /** Returns the input of the check, or undefined if the stack has no partners. */
 export function partnerCheckSpec({ stack, partners }: Plan): PartnerCheckSpec | undefined {
@@ -21,8 +21,8 @@ export function withDeployedPartners(plan: Plan, status: Status): Plan {
  * without which the other owners may be unable to remove it.
  */
 export const partnerCheck: Action<PartnerCheckSpec> = {
-  async run({ stack, partners }) {
-    if (partners.length === 0 || acceptedIn(stack).includes("partner-outage")) return;
+  async run({ stack, partners }, _secrets, _previous, acceptedFor) {
+    if (partners.length === 0 || acceptedFor(stack).includes("partner-outage")) return;
     throw new Error(
       [
         `stack ${stack} shares a network with ${partners.join(", ")}, and cannot be destroyed.`,

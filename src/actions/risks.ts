@@ -37,28 +37,13 @@ export const acceptVariable = "CONSORTIUM_ACCEPT";
 /** Returns the assignment that accepts a risk. */
 export const acceptance = (stack: string, risk: Risk) => `${acceptVariable}=${stack}:${risk}`;
 
-/** Returns the IDs that the variable accepts for a stack. */
-export function acceptedIn(stack: string): string[] {
-  const value = process.env[acceptVariable] ?? "";
-  return value.startsWith(`${stack}:`)
-    ? value
-        .slice(stack.length + 1)
-        .split(",")
-        .filter(Boolean)
-    : [];
-}
-
-/** Runs `work`, and the programs that it starts, with these IDs accepted. */
-export async function withAccepted<T>(
-  stack: string,
-  ids: readonly string[],
-  work: () => Promise<T>,
-): Promise<T> {
-  const before = process.env[acceptVariable] ?? "";
-  process.env[acceptVariable] = `${stack}:${[...acceptedIn(stack), ...ids].join(",")}`;
-  return work().finally(() => {
-    process.env[acceptVariable] = before;
-  });
+/**
+ * Returns the IDs that a value of the variable accepts for a stack.
+ * @param value default: the operator's. Only the entry point of a process omits it
+ */
+export function acceptedIn(stack: string, value = process.env[acceptVariable] ?? ""): string[] {
+  const ids = value.startsWith(`${stack}:`) ? value.slice(stack.length + 1) : "";
+  return ids.split(",").filter(Boolean);
 }
 
 /** Returns the services that `unread-ledger:SERVICE` names. */

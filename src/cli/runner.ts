@@ -284,14 +284,15 @@ export async function withCommandContext<T>(
   return ConnectionPool.during((connections) => {
     const runtime = createRuntime(connections);
     const watchDiscovery = discoveryWatcher(stackRef, { plan, runtime });
-    return withSilences({ plan, connections, runtime, clients, watchDiscovery }, work);
+    return withSilences({ plan, connections, runtime, clients, watchDiscovery, accepted: [] }, work);
   });
 }
 
 /** Like {@link withCommandContext}, but requires neither ownership nor outputs, and gives up on a server soon. */
 function withPlanContext<T>(plan: Plan, work: (context: CommandContext) => Promise<T>): Promise<T> {
   return ConnectionPool.during(
-    (connections) => work({ plan, connections, runtime: createRuntime(connections), clients: {} }),
+    (connections) =>
+      work({ plan, connections, runtime: createRuntime(connections), clients: {}, accepted: [] }),
     interactiveDialPolicy,
   );
 }

@@ -1,3 +1,4 @@
+import type { Start } from "../actions/network-type.js";
 import type { GateMember } from "../actions/specs.js";
 import type { TlsClient } from "../actions/tls-over.js";
 import type { DescribedBlock } from "../protocols/ledger.js";
@@ -117,8 +118,7 @@ export interface Examined {
 }
 
 /** The part of a command's context that a {@link StartGuard} needs. */
-export interface StartContext {
-  readonly plan: Plan;
+export interface StartContext extends Start {
   readonly connections: ConnectionPool;
   readonly runtime: Runtime;
   /** Client certificates for members of quorums that require one. */

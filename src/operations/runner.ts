@@ -6,7 +6,7 @@ import { checkSigners } from "../actions/networks.js";
 import { readJournal, replicaLocation, writeReplicas } from "../actions/records/journal.js";
 import { requireLease } from "../actions/records/lease.js";
 import { LeaseError, recordLocationOf } from "../actions/records/record-store.js";
-import { acceptedIn, withAccepted } from "../actions/risks.js";
+import { acceptedIn } from "../actions/risks.js";
 import { caller } from "../runtime/caller.js";
 import { ConnectionPool, failFast } from "../runtime/connection-pool.js";
 import { scaled } from "../runtime/limits.js";
@@ -33,7 +33,7 @@ import type {
 } from "./operation.js";
 import { cliCommand } from "./operation.js";
 import type { Change, Outcome } from "./outcome.js";
-import type { StackRef } from "./stack/stack-ref.js";
+import { accepting, type StackRef } from "./stack/stack-ref.js";
 import { editState, exportState, withSharedState } from "./stack/state.js";
 import { joinLines, listText, quotedText } from "./text/lines.js";
 
@@ -60,17 +60,18 @@ export interface OperationReport {
 export async function planOperation<Args, Facts>(
   operation: Operation<Args, Facts>,
   args: Args,
-  { stackRef, context, options, show }: Invocation,
+  { options, show, ...given }: Invocation,
 ): Promise<Outcome> {
-  const { stack } = context.plan;
+  const { stack } = given.context.plan;
   const accepted = [...new Set([...(options.accept ?? []), ...acceptedIn(stack)])];
+  const stackRef = accepting(given.stackRef, stack, accepted);
+  const context = { ...given.context, accepted };
   const checks = new Map<string, Promise<unknown>>();
   const once = <T>(key: string, check: () => Promise<T>) =>
     checks.set(key, checks.get(key) ?? check()).get(key) as Promise<T>;
   const plan = (source: StackRef) => {
     const observed = { ...source, state: exportState(source, scaled(60)) };
-    const request = { stackRef, observed, context, accepted, once };
-    return withAccepted(stack, accepted, () => assess(operation, args, request));
+    return assess(operation, args, { stackRef, observed, context, accepted, once });
   };
   const confirmed = await plan(stackRef);
   let { planned } = confirmed;
@@ -104,16 +105,14 @@ export async function planOperation<Args, Facts>(
     if (!isProcedure<Facts>(procedure) || !isDeepStrictEqual(procedure.audit, audit))
       return async () =>
         refuse({ refused: ["the network has changed since this command started. Run it again"], next: [] });
-    await withAccepted(stack, accepted, () =>
-      ConnectionPool.during(
-        (connections) =>
-          runPhases(operation.kind, procedure, current.request, {
-            connections,
-            progress,
-            signal: leased.signal,
-          }),
-        failFast,
-      ),
+    await ConnectionPool.during(
+      (connections) =>
+        runPhases(operation.kind, procedure, current.request, {
+          connections,
+          progress,
+          signal: leased.signal,
+        }),
+      failFast,
     );
     return async () => {
       const { first, ...outcome } = (await procedure.finish?.()) ?? {};

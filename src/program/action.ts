@@ -5,6 +5,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { asCommand } from "../actions/records/audit.js";
 import type { ActionName, ResourceType, ResultOf, SecretsOf, SpecOf } from "../actions/registry.js";
 import { loadAction } from "../actions/registry.js";
+import { acceptedIn } from "../actions/risks.js";
 import { sanitizeLines } from "../runtime/sanitize.js";
 import { inScope, type Scope } from "../runtime/scope.js";
 import { messageOf } from "../runtime/ssh/errors.js";
@@ -116,7 +117,7 @@ export async function runAction<Name extends ActionName>({
 }: ActionArgs<Name>): Promise<ResultOf<Name>> {
   const input = JSON.parse(await resolvedValue(pulumi.jsonStringify({ spec, secrets: secrets ?? {} })));
   const { run } = await loadAction(action);
-  return (await runInHook(() => run(input.spec, input.secrets))) as ResultOf<Name>;
+  return (await runInHook(() => run(input.spec, input.secrets, undefined, acceptedIn))) as ResultOf<Name>;
 }
 
 /** Runs work on the network as {@link runAction} does. @throws Error with its message, sanitised */

@@ -26,8 +26,8 @@ import { runError, warnOnce } from "./run-error.js";
 import { refuseOldOpenSsh } from "./service/connection.js";
 import { type OpenedStack, type Stack, warn } from "./stack.js";
 
-export function noUnfinishedDestroy({ source, previous }: OpenedStack): void {
-  refuseUnfinishedDestroy(previous, pulumi.getStack(), source.stack);
+export function noUnfinishedDestroy({ source, previous, mode }: OpenedStack): void {
+  refuseUnfinishedDestroy(previous, pulumi.getStack(), source.stack, mode.accepted);
 }
 
 /** Checks that the engine will find the provider, and the Commands this package. @throws pulumi.RunError */
@@ -108,8 +108,8 @@ export async function signersRespond({ plan, previous, mode, now }: Stack): Prom
 }
 
 /** No machine with data is deleted. Not even by a recovery, which would remove the record of that machine. */
-export function machinesAreKept({ plan, previous, machineNames = [] }: Stack): void {
-  throwOnErrors(plan.stack, removedMachines(plan, previous, machineNames));
+export function machinesAreKept({ plan, previous, mode, machineNames = [] }: Stack): void {
+  throwOnErrors(plan.stack, removedMachines(plan, previous, machineNames, mode.accepted));
 }
 
 /** Records the IDs that this update accepts. An operation that runs an update has recorded its own. */

@@ -9,6 +9,7 @@ import { setMaxListeners } from "node:events";
 import { isDeepStrictEqual } from "node:util";
 import { asCommand } from "../actions/records/audit.js";
 import { loadAction } from "../actions/registry.js";
+import { acceptedIn } from "../actions/risks.js";
 import { scaled } from "../runtime/limits.js";
 import { sanitize, sanitizeLines } from "../runtime/sanitize.js";
 import { inScope, type Scope } from "../runtime/scope.js";
@@ -73,7 +74,9 @@ export class Resources {
     const action = await actionOf(urn);
     const json = specJson(inputs);
     const result = await this.#inScope(urn, this.#cancelled.signal, () =>
-      asCommand("pulumi up", () => action.run(JSON.parse(json), secretsIn(inputs), previous.result)),
+      asCommand("pulumi up", () =>
+        action.run(JSON.parse(json), secretsIn(inputs), previous.result, acceptedIn),
+      ),
     );
     return { applied: appliedOutput(json), result: JSON.parse(JSON.stringify(result ?? {})) };
   }

@@ -7,7 +7,7 @@ import { downHosts } from "../../dev/lab/down.js";
 import { healFaults, injectFault } from "../../dev/lab/faults/index.js";
 import { up as labUp } from "../../dev/lab/hosts.js";
 import { currentLab } from "../../dev/lab/lab.js";
-import { withAccepted } from "../../src/actions/risks.js";
+import { withAccepted } from "../support/accepted.js";
 import { containers, findLeftovers } from "./support/hosts.js";
 import { killAt, killDestroyAt } from "./support/kill.js";
 import { balances, LabStack } from "./support/stack.js";

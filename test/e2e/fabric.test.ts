@@ -10,10 +10,10 @@ import { up as labUp } from "../../dev/lab/hosts.js";
 import { currentLab } from "../../dev/lab/lab.js";
 import { referenceHostNames } from "../../dev/lab/names.js";
 import { parseCapacityOption } from "../../dev/lab/simulated-capacity.js";
-import { withAccepted } from "../../src/actions/risks.js";
 import { readEvents } from "../../src/operations/event-file.js";
 import { checkoutPath } from "../../src/runtime/checkout.js";
 import { newCanaryValue } from "../canary/canary.js";
+import { withAccepted } from "../support/accepted.js";
 import {
   changedContainers,
   containers,

@@ -7,8 +7,8 @@ import { beforeAll, expect, test } from "vitest";
 import { up as labUp } from "../../dev/lab/hosts.js";
 import { ensureImages } from "../../dev/lab/images/build.js";
 import { currentLab } from "../../dev/lab/lab.js";
-import { withAccepted } from "../../src/actions/risks.js";
 import type { StateDatabase } from "../../src/protocols/fabric/state-database.js";
+import { withAccepted } from "../support/accepted.js";
 import { containers, onHost } from "./support/hosts.js";
 import { LabStack } from "./support/stack.js";
 

@@ -14,11 +14,11 @@ import { type Inventory, renderInventory } from "../../dev/lab/inventory.js";
 import { containerOf, currentLab, inventoryFile, labFolder } from "../../dev/lab/lab.js";
 import { parseCapacityOption } from "../../dev/lab/simulated-capacity.js";
 import { ensureWefePackage } from "../../dev/lab/wefe-package/build.js";
-import { withAccepted } from "../../src/actions/risks.js";
 import { root } from "../../src/runtime/checkout.js";
 import { run } from "../../src/runtime/process.js";
 import type { StatusReport } from "../../src/topology/health/status/report.js";
 import type { WefeManualStep } from "../../src/topology/wefe/plan/types.js";
+import { withAccepted } from "../support/accepted.js";
 import { admissionAt, reachablePorts } from "./support/exposure.js";
 import {
   changedContainers,

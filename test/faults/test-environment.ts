@@ -10,7 +10,6 @@ import { ignoringPartners } from "../../dev/lab/partners/owner.js";
 import type { Operations } from "../../src/actions/fabric/specs.js";
 import { waitUntilQuorumHealthy } from "../../src/actions/gates/bootstrap.js";
 import { actions } from "../../src/actions/registry.js";
-import { withAccepted } from "../../src/actions/risks.js";
 import { withCommandContext } from "../../src/cli/runner.js";
 import { type CommandContext, quorumWithClient } from "../../src/operations/command-context.js";
 import { resolveStack } from "../../src/operations/stack/locate.js";
@@ -31,6 +30,7 @@ import {
   onHosts,
 } from "../e2e/support/hosts.js";
 import { LabStack, parseUpdateSummary } from "../e2e/support/stack.js";
+import { withAccepted } from "../support/accepted.js";
 import { FabricTarget } from "../support/load/fabric.js";
 import { type FiscoClientSettings, FiscoTarget } from "../support/load/fisco.js";
 import type { LoadTarget } from "../support/load/load.js";

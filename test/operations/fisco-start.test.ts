@@ -147,6 +147,6 @@ test.each<[string, string, (spec: PrepareSpec) => unknown]>([
   stack.quorumState = { volumes: { ledger: "data" } };
   vi.spyOn(ConnectionPool.prototype, "runAsRoot").mockResolvedValue("FISCO BCOS Version : 3.7.3");
   arrange(spec);
-  await expect(fiscoPrepare.run(spec, { sources: {} })).rejects.toThrow(reason);
+  await expect(fiscoPrepare.run(spec, { sources: {} }, undefined, () => [])).rejects.toThrow(reason);
   expect(stack.effects.all).toEqual([]);
 });

@@ -2,7 +2,6 @@ import { randomUUID } from "node:crypto";
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test, vi } from "vitest";
-import { acceptedIn } from "../../src/actions/risks.js";
 import { fabricCommandHooks } from "../../src/operations/fabric/command-hooks.js";
 import { ofAnyRestore, ofNetworkRestore, oldServer, shareTrade, staleState } from "./support/refusals.js";
 import { FakeStack, type Situation, stackWithBackup } from "./support/stack.js";

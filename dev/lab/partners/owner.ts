@@ -3,9 +3,9 @@ import { randomBytes } from "node:crypto";
 import { copyFile, mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { type Document, parseDocument } from "yaml";
-import { withAccepted } from "../../../src/actions/risks.js";
 import { cachePath, checkoutPath } from "../../../src/runtime/checkout.js";
 import { type ProcessResult, tryRun } from "../../../src/runtime/process.js";
+import { withAccepted } from "../../../test/support/accepted.js";
 import { labEnvironment } from "../environment.js";
 import { inventoryFile } from "../lab.js";
 

@@ -48,17 +48,20 @@ export const fabricActions = {
     if ([...organizations, ...ordering.organizations].every(({ signer }) => !signer)) return undefined;
     return (await import("./signer.js")).checkSigners(plan, state);
   },
-  async checkStart(plan, services, recorded) {
+  async checkStart({ plan, accepted }, services, recorded) {
     const starting = services.filter(({ role }) => role === "orderer").map(({ name }) => name);
     if (starting.length === 0 || !hasFabric(plan)) return;
     const { ledgerVolumes } = await import("./ledger/ledger-volumes.js");
     const { checkStart } = await import("./ledger/start-check.js");
-    await checkStart({
-      ...ledgerVolumes(plan),
-      starting,
-      recorded,
-      hasPartners: plan.partners !== undefined,
-    });
+    await checkStart(
+      {
+        ...ledgerVolumes(plan),
+        starting,
+        recorded,
+        hasPartners: plan.partners !== undefined,
+      },
+      accepted,
+    );
   },
   checks: { couchdb: couchdbChecks },
 } satisfies NetworkActions;

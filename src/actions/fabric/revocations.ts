@@ -46,6 +46,8 @@ export interface PublishOptions {
   readonly channels?: readonly string[] | "own";
   /** Set if the channels have just started, and may need the full time also for earlier revocations. */
   readonly isUrgent?: boolean;
+  /** The IDs of the risks that the operator has accepted. Default: none. */
+  readonly risks?: readonly string[];
 }
 
 /** What the publisher has done. */
@@ -109,7 +111,7 @@ async function publishEntries(
   plan: PlanWithFabric,
   fabric: FabricPlan,
   status: Status,
-  { admins, channels, isUrgent }: PublishOptions & Required<Pick<PublishOptions, "admins">>,
+  { admins, channels, isUrgent, risks = [] }: PublishOptions & Required<Pick<PublishOptions, "admins">>,
 ): Promise<Omit<RevocationReport, "left">> {
   const revoked = revokedCertificates(fabric, issuedIn(status), fabric.revoked);
   if (revoked.length === 0) return { published: [], failures: [] };
@@ -126,7 +128,7 @@ async function publishEntries(
     channels: names,
     revoked,
     deadlineSeconds,
-    volumes: ledgerVolumes(plan),
+    volumes: { ...ledgerVolumes(plan), risks },
     withRemovedNodes: withRemovedNodes(revoked, plan.services),
   };
   const secrets = { ...signersOf(plan, admins), crlsOf: crlSigner(fabric, status) };
@@ -150,7 +152,7 @@ async function nodesInUse(plan: PlanWithFabric, pending: readonly Revocation[]):
   const quorums = plan.quorums
     .filter(({ members }) => members.some(({ name }) => pending.some(({ identity }) => identity === name)))
     .map((one) => watchedQuorum(plan, one));
-  return quorums.length > 0 ? (await actions["nodes-in-use"]()).run({ quorums }, {}) : [];
+  return quorums.length > 0 ? (await actions["nodes-in-use"]()).run({ quorums }) : [];
 }
 
 /** Returns the hash of block 0 of each deployed channel, including those that the plan no longer has. */

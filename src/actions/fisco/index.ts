@@ -16,7 +16,7 @@ export const fiscoActions = {
     "fisco:SystemConfig": async () => (await import("./system-config.js")).fiscoSystemConfig,
     "fisco-system-preview": async () => (await import("./system-config.js")).fiscoSystemPreview,
   },
-  async prepareStart(plan, services, recorded) {
+  async prepareStart({ plan, accepted }, services, recorded) {
     const chain = plan.networks.fisco;
     const quorum = plan.quorums.find(
       ({ kind, members }) =>
@@ -28,12 +28,15 @@ export const fiscoActions = {
     const { isShared, partnerNodes } = await import("../../topology/fisco/plan/partners/plan.js");
     const { isAir } = await import("../../protocols/fisco/release.js");
     const owners = isShared(chain) ? "several" : "one";
-    await prepareStart({
-      chain,
-      quorum: { ...watchedQuorum(plan, quorum), stack: plan.stack },
-      recorded,
-      owners,
-      partners: isAir(chain) && !chain.invitation ? partnerNodes(chain) : undefined,
-    });
+    await prepareStart(
+      {
+        chain,
+        quorum: { ...watchedQuorum(plan, quorum), stack: plan.stack },
+        recorded,
+        owners,
+        partners: isAir(chain) && !chain.invitation ? partnerNodes(chain) : undefined,
+      },
+      accepted,
+    );
   },
 } satisfies NetworkActions;

@@ -40,6 +40,8 @@ export const fiscoPrepare: Action<PrepareSpec, MembershipSecrets & { readonly so
   run: (
     { chain, membership, directories, move, rekeyed = [], previousVersion, owners = "one", partners },
     { sources, ...secrets },
+    _previous,
+    acceptedFor,
   ) =>
     ConnectionPool.during(async (connections) => {
       const { quorum } = membership;
@@ -83,7 +85,9 @@ export const fiscoPrepare: Action<PrepareSpec, MembershipSecrets & { readonly so
         return;
       if (previousVersion !== undefined && previousVersion !== chain.version)
         await refuseHaltedUpgrade(membership, previousVersion, connections);
-      await withUpLease(() => prepareStart({ chain, quorum, owners, partners }, sources));
+      await withUpLease(() =>
+        prepareStart({ chain, quorum, owners, partners }, acceptedFor(quorum.stack), sources),
+      );
     }),
 };
 

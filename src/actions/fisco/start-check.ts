@@ -27,7 +27,7 @@ import type { HeightsByService } from "../../topology/health/heights.js";
 import { observeMembers } from "../gates/observe-members.js";
 import { WaitError, waitUntil } from "../gates/wait.js";
 import { volumeState } from "../records/bootstrap-marker.js";
-import { acceptance, acceptedIn } from "../risks.js";
+import { acceptance } from "../risks.js";
 import type { GateMember, GateQuorum } from "../specs.js";
 import { rpcOf, sealerProbe } from "./sealer.js";
 
@@ -54,7 +54,11 @@ export type NodeSources = Readonly<
  * its height. Does nothing while a quorum is running.
  * @throws Error with the remedy when the nodes must not start
  */
-export function prepareStart(spec: ChainStart, sources: NodeSources = {}): Promise<void> {
+export function prepareStart(
+  spec: ChainStart,
+  accepted: readonly string[],
+  sources: NodeSources = {},
+): Promise<void> {
   return ConnectionPool.during(async (connections) => {
     if (await isRunning(spec.quorum, connections)) return;
     const { members, stack } = spec.quorum;
@@ -70,7 +74,7 @@ export function prepareStart(spec: ChainStart, sources: NodeSources = {}): Promi
         const { refused, sync } = planStart(heights, stack, spec.recorded, spec.owners);
         if (refused) throw new Error(refused);
         if (!isCompared) {
-          await compareWithPartners(nodes, heights, spec);
+          await compareWithPartners(nodes, heights, spec, accepted);
           isCompared = true;
         } else if (sync) await synchronize(nodes, sync, stack);
         else return;
@@ -99,6 +103,7 @@ async function compareWithPartners(
   nodes: readonly ProbedNode[],
   heights: readonly StoredHeight[],
   { chain, quorum: { stack }, partners = [] }: ChainStart,
+  accepted: readonly string[],
 ): Promise<void> {
   const others = foreignNodes(heights, partners);
   if (others.length === 0) return;
@@ -108,7 +113,7 @@ async function compareWithPartners(
   const node = nodes.find(({ name }) => name === chosen?.name);
   const problems = node ? await fetchBlocks(node, others) : ["no ledger of this stack can be read"];
   if (problems.length === 0) return;
-  if (!acceptedIn(stack).includes("partner-fork"))
+  if (!accepted.includes("partner-fork"))
     throw new Error(
       [
         "The nodes were not started: another owner may have blocks that they lack.",

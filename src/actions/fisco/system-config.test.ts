@@ -1,6 +1,7 @@
 import { afterEach, expect, test, vi } from "vitest";
 import { observedChain } from "../../../test/support/topology/fisco/health.js";
 import * as runtime from "../../runtime/create-runtime.js";
+import { acceptedIn } from "../risks.js";
 import * as membership from "./membership.js";
 import * as sealer from "./sealer.js";
 import { fiscoSystemPreview } from "./system-config.js";
@@ -36,5 +37,7 @@ test.each([
     ...(partner ? [{ name: "shop/node0", id: "5", partner: "shop", role: "observer" }] : []),
   ];
   const spec = { quorum: { stack: "dev", members }, nodes, values: { compatibility_version: "3.16.4" } };
-  expect(await fiscoSystemPreview.run(spec as never, {}).then(String, String)).toMatch(result);
+  expect(await fiscoSystemPreview.run(spec as never, {}, undefined, acceptedIn).then(String, String)).toMatch(
+    result,
+  );
 });

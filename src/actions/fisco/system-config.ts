@@ -22,10 +22,10 @@ import {
   unableToFollow,
 } from "../../topology/fisco/health/quorum/system-config.js";
 import { nodeProgram } from "../../topology/fisco/plan/node.js";
-import type { Action } from "../action.js";
+import type { AcceptedFor, Action } from "../action.js";
 import { waitForHealth } from "../gates/wait-for-health.js";
 import { createUpLease, withLease } from "../records/lease.js";
-import { acceptance, acceptedIn } from "../risks.js";
+import { acceptance } from "../risks.js";
 import type { GateMember } from "../specs.js";
 import { applyChange, type MembershipSecrets, type MembershipSpec, observeChain } from "./membership.js";
 import { rpcOf } from "./sealer.js";
@@ -37,7 +37,7 @@ export interface SystemConfigSpec extends MembershipSpec {
 
 /** `fisco:SystemConfig`: sends one transaction for each setting that differs, and waits until the sealers report it. */
 export const fiscoSystemConfig: Action<SystemConfigSpec, MembershipSecrets> = {
-  run: (spec, secrets) =>
+  run: (spec, secrets, _previous, acceptedFor) =>
     ConnectionPool.during(async (connections) => {
       const runtime = createRuntime(connections);
       if ((await readChanges(spec, runtime)).changes.length === 0) return;
@@ -46,7 +46,7 @@ export const fiscoSystemConfig: Action<SystemConfigSpec, MembershipSecrets> = {
         for (const change of changes) {
           const { key, to } = change;
           if (key === compatibilityKey) {
-            refuseRaise(spec, change, consensus);
+            refuseRaise(spec, change, consensus, acceptedFor);
             await waitForHealth(
               {
                 title: `${key} was not raised`,
@@ -77,14 +77,14 @@ export const fiscoSystemConfig: Action<SystemConfigSpec, MembershipSecrets> = {
 
 /** `fisco-system-preview`: lists the transactions, and fails if the raise would be refused. */
 export const fiscoSystemPreview: Action<SystemConfigSpec, Record<string, never>, readonly string[]> = {
-  run: (spec) =>
+  run: (spec, _secrets, _previous, acceptedFor) =>
     ConnectionPool.during(async (connections) => {
       const read = await readChanges(spec, createRuntime(connections), previewSeconds).catch(() => undefined);
       // The update may be what starts the nodes.
       if (!read)
         return Object.entries(spec.values).map(([key, to]) => settingText({ key, from: "unknown", to }));
       for (const change of read.changes)
-        if (change.key === compatibilityKey) refuseRaise(spec, change, read.consensus);
+        if (change.key === compatibilityKey) refuseRaise(spec, change, read.consensus, acceptedFor);
       return read.changes.map(settingText);
     }, failFast),
 };
@@ -133,6 +133,7 @@ function refuseRaise(
   { nodes, quorum: { stack } }: SystemConfigSpec,
   { from, to }: SettingChange,
   consensus: Consensus,
+  acceptedFor: AcceptedFor,
 ): void {
   if (isOlder(to, from))
     throw new Error(
@@ -146,7 +147,7 @@ function refuseRaise(
       nodes.map(({ id }) => id),
     ).map(shortId),
   ];
-  if (others.length > 0 && !acceptedIn(stack).includes("partner-version"))
+  if (others.length > 0 && !acceptedFor(stack).includes("partner-version"))
     throw new Error(
       `fisco.compatibilityVersion: the versions of ${others.join(", ")} cannot be read, and a node before ${to} would reject every later block.\n` +
         `Next: when their owners have confirmed the upgrade, run ${acceptance(stack, "partner-version")} pulumi up`,

@@ -3,7 +3,6 @@ import { chmodSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync }
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { withAccepted } from "../risks.js";
 import type { GuardedVolumes } from "../specs.js";
 import { lostScript, markLostScript, markVolumesScript, parseLost, refuseLost } from "./data-loss.js";
 
@@ -111,8 +110,7 @@ test("the error names each loss that is not accepted for its owner, and the acce
   const server = { name: "m1", address: "10.0.0.1", ssh: { host: "", port: 22, user: "root", hostKey: "" } };
   const owners = { "prod-mysql-data": "alpha", "prod-mongodb-data": "union" };
   const both = Object.keys(owners).map((name) => ({ volume: name, is: "empty" as const }));
-  const check = (...ids: string[]) =>
-    withAccepted("prod", ids, async () => refuseLost({ server, data, owners }, both));
+  const check = (...ids: string[]) => Promise.try(refuseLost, { server, data, owners }, both, ids);
   expect((await check("empty-start:union").then(() => "", String)).split("\n")).toEqual([
     "Error: Services on m1 have lost their data; no container was created on the affected volumes.",
     "  prod-mysql-data is empty",

@@ -6,18 +6,18 @@ import type { Action } from "../action.js";
 import { volumeState } from "../records/bootstrap-marker.js";
 import type { DataLossCheckSpec, GateMember, GuardedVolumes } from "../specs.js";
 import { runContainerAction } from "./container-action.js";
-import { emptyStartRemedies, mayStartEmpty } from "./empty-start.js";
+import { emptyStartId, emptyStartRemedies } from "./empty-start.js";
 
 /** Checks that a server's services still have their data. See {@link DataLossCheckSpec}. */
 export const dataLossCheck: Action<DataLossCheckSpec> = {
-  run: (spec) =>
+  run: (spec, _secrets, _previous, acceptedFor) =>
     ConnectionPool.during(async (connections) => {
       const printed = await connections.runAsRoot(
         spec.server,
         "checking the data volumes",
         lostScript(spec.data),
       );
-      refuseLost(spec, parseLost(printed));
+      refuseLost(spec, parseLost(printed), acceptedFor(spec.data.stack));
     }),
 };
 
@@ -129,15 +129,19 @@ export function parseLost(printed: string): LostVolume[] {
 }
 
 /** Fails if a volume is lost, unless the operator lets its owner start empty. @throws Error with the remedies */
-export function refuseLost({ server, data, owners }: DataLossCheckSpec, lost: readonly LostVolume[]): void {
+export function refuseLost(
+  { server, data, owners }: DataLossCheckSpec,
+  lost: readonly LostVolume[],
+  accepted: readonly string[],
+): void {
   const ownerOf = ({ volume }: LostVolume) => owners[volume] ?? volume;
-  const refused = lost.filter((one) => !mayStartEmpty(data.stack, ownerOf(one)));
+  const refused = lost.filter((one) => !accepted.includes(emptyStartId(ownerOf(one))));
   if (refused.length === 0) return;
   throw new Error(
     [
       `Services on ${server.name} have lost their data; no container was created on the affected volumes.`,
       ...refused.map(({ volume, is }) => `  ${volume} is ${is}`),
-      ...emptyStartRemedies(data.stack, refused.map(ownerOf)),
+      ...emptyStartRemedies(data.stack, refused.map(ownerOf), accepted),
     ].join("\n"),
   );
 }

@@ -31,11 +31,11 @@ export function deletionSocket(network: string): string {
  * the partner check applies to it.
  */
 export const requestDeletion: Action<DeletionSpec> = {
-  async run(spec) {
+  async run(spec, _secrets, _previous, acceptedFor) {
     const reply = await text(connect(deletionSocket(spec.network)).end(JSON.stringify(spec))).catch(
       async (error: NodeJS.ErrnoException) => {
         if (error.code !== "ENOENT" && error.code !== "ECONNREFUSED") throw error;
-        if (spec.partnerCheck) await partnerCheck.run(spec.partnerCheck, {});
+        if (spec.partnerCheck) await partnerCheck.run(spec.partnerCheck, {}, undefined, acceptedFor);
         return allowed;
       },
     );

@@ -1,7 +1,6 @@
 import { expect, test } from "vitest";
 import type { SshError } from "../../runtime/ssh/errors.js";
 import type { StoredQuorumState } from "../records/bootstrap-marker.js";
-import { withAccepted } from "../risks.js";
 import type { GateQuorum } from "../specs.js";
 import { refuseEmptyStart } from "./empty-start.js";
 
@@ -22,10 +21,7 @@ function outcome(second: Partial<StoredQuorumState> | undefined, accepted: strin
   const kept = new Map<string, StoredQuorumState>([["s0", { volumes: { v0: "empty" }, accepted: [] }]]);
   if (second) kept.set("s1", { volumes: { v1: "absent" }, accepted: [], ...second });
   const unreachable = new Map(second ? [] : [["s1", {} as SshError]]);
-  return withAccepted("prod", accepted, async () => refuseEmptyStart(quorum, { kept, unreachable })).then(
-    () => "passes",
-    String,
-  );
+  return Promise.try(refuseEmptyStart, quorum, { kept, unreachable }, accepted).then(() => "passes", String);
 }
 
 const refused = "Not started: peer0 on s0, peer1 on s1";

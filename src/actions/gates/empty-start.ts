@@ -4,19 +4,19 @@ import { ConnectionPool } from "../../runtime/connection-pool.js";
 import type { Action } from "../action.js";
 import type { StoredStateByServer } from "../records/record-store.js";
 import { bootstrapMarkersIn, readStoredState } from "../records/stored-state.js";
-import { acceptedIn, acceptVariable } from "../risks.js";
+import { acceptVariable } from "../risks.js";
 import type { GateQuorum } from "../specs.js";
 
 /** Returns the ID that lets a quorum, or the services of an owner, start without their data. */
 export const emptyStartId = (name: string) => `empty-start:${name}` as const;
 
-/** Checks whether the operator lets a quorum, or the services of an owner, start without their data. */
-export const mayStartEmpty = (stack: string, name: string): boolean =>
-  acceptedIn(stack).includes(emptyStartId(name));
-
 /** Returns the remedies. The acceptance includes the earlier ones, because one update may need several. */
-export function emptyStartRemedies(stack: string, names: readonly string[]): string[] {
-  const ids = new Set([...acceptedIn(stack), ...names.map(emptyStartId)]);
+export function emptyStartRemedies(
+  stack: string,
+  names: readonly string[],
+  accepted: readonly string[],
+): string[] {
+  const ids = new Set([...accepted, ...names.map(emptyStartId)]);
   return [
     'To restore the data, see "Restore one service" in docs/guides/disaster-recovery.md.',
     `To start without it, run the command again with ${acceptVariable}=${stack}:${[...ids].join(",")}`,
@@ -25,9 +25,9 @@ export function emptyStartRemedies(stack: string, names: readonly string[]): str
 
 /** Runs before a member of a quorum starts, if that quorum has run before. */
 export const emptyStartCheck: Action<{ readonly quorum: GateQuorum }> = {
-  run: ({ quorum }) =>
+  run: ({ quorum }, _secrets, _previous, acceptedFor) =>
     ConnectionPool.during(async (connections) =>
-      refuseEmptyStart(quorum, await readStoredState(quorum, connections)),
+      refuseEmptyStart(quorum, await readStoredState(quorum, connections), acceptedFor(quorum.stack)),
     ),
 };
 
@@ -35,17 +35,21 @@ export const emptyStartCheck: Action<{ readonly quorum: GateQuorum }> = {
  * Fails if no member has data. The ready gate decides instead if a marker lists a member, or a server is unreachable.
  * @throws Error with the remedies
  */
-export function refuseEmptyStart({ stack, name, members }: GateQuorum, found: StoredStateByServer): void {
+export function refuseEmptyStart(
+  { stack, name, members }: GateQuorum,
+  found: StoredStateByServer,
+  accepted: readonly string[],
+): void {
   const isKnown = members.some(
     (member) =>
       bootstrapMarkersIn(found).some((marker) => Object.hasOwn(marker.members, member.name)) ||
       member.volumes.every((volume) => found.kept.get(member.server.name)?.volumes[volume] === "data"),
   );
-  if (isKnown || found.unreachable.size > 0 || mayStartEmpty(stack, name)) return;
+  if (isKnown || found.unreachable.size > 0 || accepted.includes(emptyStartId(name))) return;
   throw new Error(
     [
       `${name} has lost its data, and has no other member that could supply it. Not started: ${members.map((one) => `${one.name} on ${one.server.name}`).join(", ")}`,
-      ...emptyStartRemedies(stack, [name]),
+      ...emptyStartRemedies(stack, [name], accepted),
     ].join("\n"),
   );
 }

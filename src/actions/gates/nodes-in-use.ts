@@ -10,11 +10,7 @@ import { observe } from "./observe.js";
  * Returns the members that run with a key that is being revoked, and the unreachable members of a quorum that does not work
  * without them. These may be unreachable only from this machine.
  */
-export const nodesInUse: Action<
-  { readonly quorums: readonly WatchedQuorum[] },
-  Record<string, never>,
-  string[]
-> = {
+export const nodesInUse = {
   run: ({ quorums }) =>
     withRuntime(async (runtime) => {
       // A compromised server may have another host key, or reject the login.
@@ -33,4 +29,4 @@ export const nodesInUse: Action<
       });
       return (await Promise.all(names)).flat();
     }, failFast),
-};
+} satisfies Action<{ readonly quorums: readonly WatchedQuorum[] }, Record<string, never>, string[]>;

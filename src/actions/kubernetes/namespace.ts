@@ -66,7 +66,7 @@ const workloadKinds: readonly (readonly ObjectKind[])[] = [
  * Runs when the stack is destroyed, and deletes the objects that are labelled with the network's ID. With `data: keep`,
  * the claims and the records stay. After an interrupted change of that setting, the engine leaves workloads to this action.
  */
-export const leaveNamespace: Action<NamespaceSpec> = {
+export const leaveNamespace = {
   async run({ cluster, network, data, createNamespace }) {
     const api = await connectApi(cluster);
     const deleteAll = async (kind: ObjectKind) => {
@@ -91,4 +91,4 @@ export const leaveNamespace: Action<NamespaceSpec> = {
       `namespace ${cluster.namespace} stays, because it has claims that are not this network's: ${others.map(({ metadata }) => metadata?.name).join(", ")}`,
     );
   },
-};
+} satisfies Action<NamespaceSpec>;

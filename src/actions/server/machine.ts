@@ -21,7 +21,7 @@ import { waitUntilUp } from "../gates/in-sync.js";
 import { serverOf } from "../gates/member.js";
 import { waitUntilServing } from "../gates/standalone-service.js";
 import { observeStopImpact, quorumsWith } from "../gates/stop-impact.js";
-import { acceptance, acceptedIn } from "../risks.js";
+import { acceptance } from "../risks.js";
 import type { TlsClient } from "../tls-over.js";
 
 /** kube-hetzner waits as long for a new machine. */
@@ -107,14 +107,14 @@ function outagesIn(
  * @returns the services that work, and must work again afterwards
  */
 export const machineMayRestart: Action<MachineUpdate, QuorumSecrets, readonly string[]> = {
-  run: ({ plan, server }, { clients }) =>
+  run: ({ plan, server }, { clients }, _previous, acceptedFor) =>
     withRuntime(async (runtime) => {
       const services = servicesOn(plan.services, server);
       const impact = await observeStopImpact(plan, services, clients, runtime);
       const outages = outagesIn(impact, { server, names: services.map(({ name }) => name) });
       const down = new Set(impact.quorums.flatMap((one) => one.down.map(({ member }) => member)));
       const refused = outages.filter(({ isAvoidable }) => isAvoidable).map(({ text }) => `  ${text}`);
-      if (refused.length > 0 && !acceptedIn(plan.stack).includes("outage"))
+      if (refused.length > 0 && !acceptedFor(plan.stack).includes("outage"))
         throw new Error(
           [
             `the machine of ${server} was not updated, because a restart would cause an outage:`,

@@ -2,7 +2,6 @@ import { mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { withAccepted } from "../risks.js";
 import { type DataCheckSpec, dataCheck, destroyCheck } from "./data-check.js";
 
 const refused = "apply the setting first: pulumi up --stack dev";
@@ -26,18 +25,20 @@ test.each([
   "a destroy after $applied, if the file had $written and now has $config: $error",
   async ({ applied, written, config, error }) => {
     const spec = { stack: "dev", file: stackFile(config), data: applied, written, tier: "trial" };
-    expect(await dataCheck.run(spec, {}).then(() => "none", String)).toContain(error);
+    expect(await dataCheck.run(spec, {}, undefined, () => []).then(() => "none", String)).toContain(error);
   },
 );
 
 test("without the file that the last update read, a destroy needs an override", async () => {
   const spec = { stack: "dev", file: "missing/Pulumi.dev.yaml", data: "delete", written: "delete" } as const;
-  await expect(dataCheck.run(spec, {})).rejects.toThrow("CONSORTIUM_ACCEPT=dev:data-loss");
-  await expect(withAccepted("dev", ["data-loss"], () => dataCheck.run(spec, {}))).resolves.toBeUndefined();
+  await expect(dataCheck.run(spec, {}, undefined, () => [])).rejects.toThrow(
+    "CONSORTIUM_ACCEPT=dev:data-loss",
+  );
+  await expect(dataCheck.run(spec, {}, undefined, () => ["data-loss"])).resolves.toBeUndefined();
 });
 
 const outcome = (spec: DataCheckSpec, stack: string, ids: string[]) =>
-  withAccepted(stack, ids, () => destroyCheck.run(spec, {})).then(() => "passes", String);
+  destroyCheck.run(spec, {}, undefined, (name) => (name === stack ? ids : [])).then(() => "passes", String);
 
 test.each([
   { applied: { tier: "trial", writtenTier: "trial" }, now: "trial", isFree: true },

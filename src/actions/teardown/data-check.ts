@@ -4,8 +4,8 @@ import { dirname } from "node:path";
 import { readProject } from "../../config/pulumi/project.js";
 import { readStackFile, type StackFile } from "../../config/stack-file.js";
 import type { TeardownSpec } from "../../state/deployment.js";
-import type { Action } from "../action.js";
-import { acceptance, acceptedIn } from "../risks.js";
+import type { AcceptedFor, Action } from "../action.js";
+import { acceptance } from "../risks.js";
 
 export interface DataCheckSpec extends Pick<TeardownSpec, "stack" | "data"> {
   /** The network's name, which acceptances use, if it is not that of the Pulumi stack. */
@@ -27,7 +27,7 @@ function isTrial({ tier, writtenTier }: DataCheckSpec, raw: StackFile["raw"]): b
 }
 
 /** Returns why a destroy must not apply `data: delete`. */
-function deletionRefusal(spec: DataCheckSpec): string[] {
+function deletionRefusal(spec: DataCheckSpec, acceptedFor: AcceptedFor): string[] {
   const { stack, label = stack, file, written } = spec;
   // `stackConfigDir` may be outside the project.
   const { raw } = readStackFile(file, readProject(dirname(file))?.folder ?? ".");
@@ -38,7 +38,7 @@ function deletionRefusal(spec: DataCheckSpec): string[] {
       `To keep the data, apply the setting first: pulumi up --stack ${stack}`,
       "To delete it permanently, set consortium:data to delete, and run the destroy again.",
     ];
-  if (acceptedIn(label).includes("data-loss")) return [];
+  if (acceptedFor(label).includes("data-loss")) return [];
   const remedy = `To delete the data permanently, run the destroy again with ${acceptance(label, "data-loss")}`;
   if (isChanged)
     return [
@@ -56,8 +56,8 @@ function deletionRefusal(spec: DataCheckSpec): string[] {
 
 /** Runs before a destroy deletes a key or a volume, also if no update has reached the {@link destroyCheck}. */
 export const dataCheck: Action<DataCheckSpec> = {
-  async run(spec) {
-    const refusal = spec.data === "keep" ? [] : deletionRefusal(spec);
+  async run(spec, _secrets, _previous, acceptedFor) {
+    const refusal = spec.data === "keep" ? [] : deletionRefusal(spec, acceptedFor);
     if (refusal.length > 0) throw new Error(refusal.join("\n"));
   },
 };
@@ -67,10 +67,10 @@ export const dataCheck: Action<DataCheckSpec> = {
  * deleted the containers. A deletion cannot tell whether the destroy has `--exclude-protected`, so both need the acceptance.
  */
 export const destroyCheck: Action<DataCheckSpec> = {
-  async run(spec, secrets) {
+  async run(spec, secrets, previous, acceptedFor) {
     const { stack, label = stack, data } = spec;
-    if (data === "delete") return dataCheck.run(spec, secrets);
-    if (acceptedIn(label).includes("outage")) return;
+    if (data === "delete") return dataCheck.run(spec, secrets, previous, acceptedFor);
+    if (acceptedFor(label).includes("outage")) return;
     throw new Error(
       [
         `stack ${stack} has data: keep, so a destroy stops its network only with an acceptance. No service was stopped.`,

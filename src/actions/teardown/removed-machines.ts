@@ -1,14 +1,19 @@
 import type { Finding } from "../../config/findings.js";
 import type { Status } from "../../state/status.js";
 import type { Plan } from "../../topology/plan/model/plan.js";
-import { acceptance, acceptedIn } from "../risks.js";
+import { acceptance } from "../risks.js";
 
 /**
  * Returns an error for each server that has had services, and whose machine the program no longer creates, unless the
  * operator accepts the loss. `droppedMachines` refuses those that still have services.
  */
-export function removedMachines(plan: Plan, previous: Status, requested: readonly string[]): Finding[] {
-  if (acceptedIn(plan.stack).includes("data-loss")) return [];
+export function removedMachines(
+  plan: Plan,
+  previous: Status,
+  requested: readonly string[],
+  accepted: readonly string[],
+): Finding[] {
+  if (accepted.includes("data-loss")) return [];
   const { servers = [], formerServers = [], data } = previous.teardown ?? {};
   const kept = [...requested, ...plan.servers.map(({ name }) => name)];
   const unprotect = data === "keep" ? "run pulumi state unprotect on the machine, and " : "";

@@ -29,7 +29,7 @@ test.each([
     state: [settings, storedJournal("restore", "start")],
   },
 ])("$title can be updated", ({ state }) => {
-  expect(() => refuseUnfinishedDestroy(storedStatus(state), "dev", "dev")).not.toThrow();
+  expect(() => refuseUnfinishedDestroy(storedStatus(state), "dev", "dev", [])).not.toThrow();
 });
 
 test.each([
@@ -40,7 +40,7 @@ test.each([
     state: [storedCommand("leave-namespace", { cluster: {}, data: "delete" })],
   },
 ])("a stack that has $title must be destroyed first", ({ state }) => {
-  expect(() => refuseUnfinishedDestroy(storedStatus(state), "dev", "dev")).toThrow(
+  expect(() => refuseUnfinishedDestroy(storedStatus(state), "dev", "dev", [])).toThrow(
     "pulumi destroy --stack dev",
   );
 });

@@ -1,7 +1,7 @@
 import { restoreIn } from "../../state/in-progress.js";
 import { StatusError } from "../../state/records.js";
 import type { Status } from "../../state/status.js";
-import { acceptance, acceptedIn } from "../risks.js";
+import { acceptance } from "../risks.js";
 
 /**
  * Refuses to update a state from which an interrupted destroy may have removed keys or genesis blocks.
@@ -9,10 +9,15 @@ import { acceptance, acceptedIn } from "../risks.js";
  * @param label the name of the network, which differs in a user's own program
  * @throws StatusError
  */
-export function refuseUnfinishedDestroy(status: Status, stack: string, label: string): void {
+export function refuseUnfinishedDestroy(
+  status: Status,
+  stack: string,
+  label: string,
+  accepted: readonly string[],
+): void {
   // A restore to another cluster removes the preflight too.
   if (!status.isPartlyDestroyed || restoreIn(status)) return;
-  if (acceptedIn(label).includes("stale-state")) return;
+  if (accepted.includes("stale-state")) return;
   throw new StatusError(
     [
       `stack ${stack} is partly destroyed, and its state may lack keys. Nothing was changed.`,

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { withAccepted } from "../../actions/risks.js";
+import { withAccepted } from "../../../test/support/accepted.js";
 import { teardownRefusal } from "./may-tear-down.js";
 
 let directory = "";

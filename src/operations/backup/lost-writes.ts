@@ -23,7 +23,7 @@ export async function listLostWrites({ stackRef, plan, manifest }: Restore): Pro
 
 /** @throws Error if the previous data may be the last copy of these writes */
 export function requireAcceptedLoss({ stackRef, plan, manifest }: Restore, lost: readonly string[]): void {
-  if (lost.length === 0 || acceptedIn(plan.stack).includes("private-data-loss")) return;
+  if (lost.length === 0 || acceptedIn(plan.stack, stackRef.acceptance).includes("private-data-loss")) return;
   const lines = [
     "The restored network runs, but lacks the private data listed above, so the previous data was kept.",
     `To return to it, run: ${cliCommand(stackRef, `backup restore ${manifest.id} --abandon`)}`,

@@ -1,7 +1,6 @@
 /** Decides what a backup can save now. */
 
 import { observe, observeBeforeStop, observeWithDisks } from "../../actions/gates/observe.js";
-import { acceptedIn } from "../../actions/risks.js";
 import type { StateExport } from "../../state/export.js";
 import { channelsOf, servicesOf } from "../../topology/health/availability/channels.js";
 import { downMembers, unableToRestart } from "../../topology/health/quorum/health.js";
@@ -50,7 +49,7 @@ export async function planBackup(context: CommandContext, state: StateExport): P
   const { plan } = context;
   const faults = await faultsOf(context);
   const gaps: Manifest["gaps"] = [];
-  const acceptsOutage = acceptedIn(plan.stack).includes("outage");
+  const acceptsOutage = context.accepted.includes("outage");
   const anyway = ". To save it anyway, pass --accept outage";
   const possible: PlannedStage[] = [];
   for (const stage of backupStages(plan)) {

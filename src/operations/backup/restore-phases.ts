@@ -1,6 +1,5 @@
 /** The phases of the restore of a whole network. */
 
-import { withAccepted } from "../../actions/risks.js";
 import { logProgress } from "../../runtime/scope.js";
 import type { StateExport } from "../../state/export.js";
 import type { PhaseName } from "../../state/phases.js";
@@ -11,7 +10,7 @@ import type { OperationPhase } from "../operation.js";
 import { inMode, runUpdate } from "../recovery/update.js";
 import { acceptStaleState } from "../stack/current-state.js";
 import { attemptPulumi } from "../stack/pulumi.js";
-import type { StackRef } from "../stack/stack-ref.js";
+import { accepting, type StackRef } from "../stack/stack-ref.js";
 import { saveStateBackup } from "../stack/state-backup.js";
 import { operationsOf } from "../target.js";
 import { listLostWrites, requireAcceptedLoss } from "./lost-writes.js";
@@ -33,8 +32,7 @@ export function restorePhases(
     }
     return update.state;
   };
-  const up = (signal: AbortSignal) =>
-    withAccepted(plan.stack, ["partner-fork"], () => runUpdate(stackRef, signal));
+  const up = (signal: AbortSignal) => runUpdate(accepting(stackRef, plan.stack, ["partner-fork"]), signal);
   const lostWrites = async () => {
     report.lostWrites ??= await listLostWrites(run);
     return report.lostWrites;

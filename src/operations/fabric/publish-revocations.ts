@@ -36,7 +36,7 @@ export const publishOperation = operation("certs publish", {
     return { plan, revoked, mistakes: mistakenEntries(plan, issuedIn(status)) };
   },
   refusals: ({ mistakes }) => mistakes.map((finding) => renderFindings([finding])),
-  procedure({ plan, revoked }, { stackRef, observed }) {
+  procedure({ plan, revoked }, { stackRef, observed, accepted }) {
     const report: { -readonly [Key in keyof RevocationReport]: RevocationReport[Key] } = {
       published: [],
       left: [],
@@ -46,7 +46,11 @@ export const publishOperation = operation("certs publish", {
       return { report, intent: [`stack ${stackRef.stack}: nothing to publish`] };
     const pending = holdersText(revoked.filter(({ wasEnforced }) => !wasEnforced));
     const run = async () => {
-      const { failures, ...done } = await publishRevocations(plan, statusIn(await exportDecrypted(observed)));
+      const { failures, ...done } = await publishRevocations(
+        plan,
+        statusIn(await exportDecrypted(observed)),
+        { risks: accepted },
+      );
       Object.assign(report, done, { failures: failures.map(({ channel, text }) => ({ channel, text })) });
     };
     return {

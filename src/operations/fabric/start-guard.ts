@@ -1,6 +1,6 @@
 /** Publishes the revocations that ledgers have lost, between the start of the orderers and that of the peers. */
 
-import { holdPeers } from "../../actions/fabric/ledger/hold-peers.js";
+import { type GuardedLedgers, holdPeers } from "../../actions/fabric/ledger/hold-peers.js";
 import { ledgerVolumes } from "../../actions/fabric/ledger/ledger-volumes.js";
 import {
   type AcceptedKeys,
@@ -13,7 +13,6 @@ import {
 import { publishRevocations } from "../../actions/fabric/revocations.js";
 import { observe } from "../../actions/gates/observe.js";
 import { checkSigners } from "../../actions/networks.js";
-import { acceptedIn } from "../../actions/risks.js";
 import { logProgress, logWarning } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { withVolumes } from "../../runtime/volume.js";
@@ -48,7 +47,7 @@ export async function revocationGuard(
         wasEnforced: true,
       }));
   // The acceptance also releases a peer that waits for the revocations of other owners.
-  return revoked.length > 0 || acceptedIn(plan.stack).includes("revoked-keys")
+  return revoked.length > 0 || context.accepted.includes("revoked-keys")
     ? new RevocationGuard(stackRef, { ...context, plan }, status ?? emptyStatus, revoked)
     : undefined;
 }
@@ -67,6 +66,7 @@ function withRevokedUsers(plan: PlanWithFabric, status: Status): PlanWithFabric 
 class RevocationGuard implements StartGuard {
   readonly #stackRef: StackRef;
   readonly #context: CommandContext & { readonly plan: PlanWithFabric };
+  readonly #volumes: GuardedLedgers;
   readonly #status: Status;
   readonly #revoked: readonly RevokedCertificate[];
   /** What the orderers' ledgers accept, by channel. Emptied by the publication. */
@@ -80,6 +80,7 @@ class RevocationGuard implements StartGuard {
   ) {
     this.#stackRef = stackRef;
     this.#context = context;
+    this.#volumes = { ...ledgerVolumes(context.plan), risks: context.accepted };
     this.#status = status;
     this.#revoked = revoked;
   }
@@ -87,8 +88,8 @@ class RevocationGuard implements StartGuard {
   /** @throws Error if these services would let a revoked key commit */
   async before(starting: readonly PlannedService[]): Promise<void> {
     await this.#requirePublished(starting);
-    const { plan, connections } = this.#context;
-    const volumes = ledgerVolumes(plan);
+    const { connections } = this.#context;
+    const volumes = this.#volumes;
     const peers = volumes.peers.filter(({ name }) => starting.some((one) => one.name === name));
     if (peers.length > 0)
       await holdPeers({ ...volumes, peers }, (access, work) => withVolumes(connections, access, work));
@@ -97,8 +98,8 @@ class RevocationGuard implements StartGuard {
   async #requirePublished(starting: readonly PlannedService[]): Promise<void> {
     const isOrdering = starting.some(({ role }) => orderingRoles.includes(role));
     if (!isOrdering && starting.every(({ role }) => role !== "peer")) return;
-    const { plan, runtime, connections } = this.#context;
-    const volumes = ledgerVolumes(plan);
+    const { runtime, connections } = this.#context;
+    const volumes = this.#volumes;
     this.#accepted ??= await withVolumes(connections, "read", (open) =>
       acceptedAtStart({ ...volumes, revoked: this.#revoked }, open),
     );
@@ -141,10 +142,14 @@ class RevocationGuard implements StartGuard {
   }
 
   async #publish(): Promise<void> {
-    const { plan } = this.#context;
+    const { plan, accepted: risks } = this.#context;
     const channels = [...(this.#accepted?.keys() ?? [])];
     await this.#unlessAccepted(async () => {
-      const report = await publishRevocations(plan, await this.#requireKeys(), { channels, isUrgent: true });
+      const report = await publishRevocations(plan, await this.#requireKeys(), {
+        channels,
+        isUrgent: true,
+        risks,
+      });
       for (const line of report.published) logProgress(`${line} again`);
       if (report.failures.length > 0) throw new Error(report.failures.map(({ text }) => text).join("\n"));
     });
@@ -153,7 +158,7 @@ class RevocationGuard implements StartGuard {
   }
 
   async #closeExposure(): Promise<void> {
-    const spec = { ...ledgerVolumes(this.#context.plan), revoked: this.#revoked };
+    const spec = { ...this.#volumes, revoked: this.#revoked };
     await withVolumes(this.#context.connections, "inspect", (open) => closeExposure(spec, open));
   }
 
@@ -163,10 +168,7 @@ class RevocationGuard implements StartGuard {
       const accepted: AcceptedKeys = this.#accepted ?? new Map();
       const channels = [...accepted.keys()].join(", ");
       const text = `the revocation of ${holdersText([...accepted.values()].flat())} is not in force in ${channels}, and cannot be published: ${messageOf(error)}`;
-      if (
-        lostRevocations(accepted).length === 0 ||
-        acceptedIn(this.#context.plan.stack).includes("revoked-keys")
-      )
+      if (lostRevocations(accepted).length === 0 || this.#context.accepted.includes("revoked-keys"))
         return logWarning(`${text}\nRun npx consortium certs publish as soon as possible`);
       throw new Error(
         `${text}\nTo start the nodes although these keys can commit, pass --accept revoked-keys. Then run npx consortium certs publish`,

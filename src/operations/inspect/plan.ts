@@ -58,10 +58,11 @@ export async function planReport(
     ]);
   const state = early ?? (await exportState(stackRef));
   const previous = statusIn(state);
-  refuseUnfinishedDestroy(previous, stackRef.stack, stackRef.label);
+  const accepted = acceptedIn(stackRef.label);
+  refuseUnfinishedDestroy(previous, stackRef.stack, stackRef.label, accepted);
   const settings = comparableSettings(loaded.settings, raw);
   const applied = previous.settings;
-  const findings = blockingUpdate(previous.journal, acceptedIn(stackRef.label)).map(
+  const findings = blockingUpdate(previous.journal, accepted).map(
     (entry): Finding => ({
       path: "",
       rule: "unfinished-operation",
@@ -96,7 +97,7 @@ export async function planReport(
       : [
           ...genesisRefusals(plan, previous),
           ...droppedMachines(plan, previous, machines ?? []),
-          ...removedMachines(plan, previous, machines ?? []),
+          ...removedMachines(plan, previous, machines ?? [], accepted),
         ]),
   ];
   // The deployed state can turn a warning into an error.

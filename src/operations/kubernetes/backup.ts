@@ -77,10 +77,13 @@ export function clusterBackup(plan: ClusterPlan): BackupOperations {
     probe: (states) => probeNamespaces(plan, states),
     // The namespace may also hold the user's objects, such as pull Secrets.
     discard: (network) =>
-      leaveNamespace.run(
-        { cluster: target, stack: plan.stack, network, data: "delete", createNamespace: false },
-        {},
-      ),
+      leaveNamespace.run({
+        cluster: target,
+        stack: plan.stack,
+        network,
+        data: "delete",
+        createNamespace: false,
+      }),
     forgetAll: forgetCluster,
   };
 }

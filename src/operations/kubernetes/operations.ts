@@ -94,8 +94,7 @@ async function findRetainedInCluster(plan: ClusterPlan, state: StateExport): Pro
     decision: decidePurge(network, workloads, claims, [], [...statusIn(state).workloads.keys()]),
     workloadTypes: ["StatefulSet", "Deployment"],
     remove: async () =>
-      network &&
-      leaveNamespace.run({ cluster, stack: plan.stack, network, data: "delete", createNamespace }, {}),
+      network && leaveNamespace.run({ cluster, stack: plan.stack, network, data: "delete", createNamespace }),
   };
 }
 

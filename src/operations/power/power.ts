@@ -100,9 +100,9 @@ export async function startWaves(
     const running = new Set((await queryContainerStates(wave.services, context)).running);
     const stopped = wave.services.filter((service) => !running.has(service));
     context.silences?.adopt(stopped);
-    await checkStart(context.plan, stopped, heights);
+    await checkStart(context, stopped, heights);
     for (const guard of guards) await guard.before(stopped);
-    await prepareStart(context.plan, stopped, heights);
+    await prepareStart(context, stopped, heights);
     const begun = Date.now();
     await awaitAll(stopped.map((service) => runServiceAction("start", service, context)));
     const ready = async (services: readonly PlannedService[], wait: Promise<void>) => {

@@ -116,7 +116,7 @@ export async function planRestart(selected: readonly Wave[], context: CommandCon
   }
   const checks = await Promise.allSettled([
     operationsOf(context.plan).requireDurableVolumes(chosen),
-    checkStart(context.plan, chosen),
+    checkStart(context, chosen),
   ]);
   const refused = checks.flatMap((check) => (check.status === "rejected" ? messageOf(check.reason) : []));
   return {
@@ -211,7 +211,7 @@ export async function rollingRestart(
       waitUntilServing(service, serverOf(context.plan, service), again, context.runtime),
     );
   for (const { services, quorums, singles } of (await faultyFirst(waves, context)).waves) {
-    await prepareStart(context.plan, services);
+    await prepareStart(context, services);
     const named = new Map(services.map((service) => [service.name, service]));
     for (const service of withoutSidecars(singles, chosen)) await restartSingle(service);
     for (const chosen of quorums)

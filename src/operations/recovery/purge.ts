@@ -1,5 +1,5 @@
 import { partnerCheck } from "../../actions/partners.js";
-import { acceptance, withAccepted } from "../../actions/risks.js";
+import { acceptance } from "../../actions/risks.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { componentType } from "../../state/component.js";
 import type { StateExport } from "../../state/export.js";
@@ -12,13 +12,13 @@ import { UsageError } from "../errors.js";
 import { type OperationRequest, operation, type Refusal, Refused, reachableQuorums } from "../operation.js";
 import { readCurrentState } from "../stack/current-state.js";
 import { runPulumi } from "../stack/pulumi.js";
-import type { StackRef } from "../stack/stack-ref.js";
+import { accepting, type StackRef } from "../stack/stack-ref.js";
 import { operationsOf } from "../target.js";
 import { listText } from "../text/lines.js";
 
 /** Deletes the data and the keys of a destroyed stack, and with them its journal. */
 export const purgeOperation = operation("purge", {
-  async observe({ stackRef: given, observed, context: { plan } }: OperationRequest<object>) {
+  async observe({ stackRef: given, observed, accepted, context: { plan } }: OperationRequest<object>) {
     const state = await readCurrentState(observed, plan);
     const stackRef = limitedTo(state, given);
     if (!stackRef.component) refuseForeignResources(state);
@@ -26,7 +26,7 @@ export const purgeOperation = operation("purge", {
     if (decision.kind === "refuse")
       throw new Refused([...decision.reasons, destroyFirst(stackRef, plan, workloadTypes)], { removed: [] });
     refuseDependents(stackRef, state);
-    await refusePartners(state);
+    await refusePartners(state, accepted);
     return { state, stackRef, decision, remove };
   },
   procedure({ state, stackRef, decision, remove }, { journal, context: { plan } }) {
@@ -56,8 +56,9 @@ export const purgeOperation = operation("purge", {
           name: "destroy",
           // By then, the state has a journal, which is protected too.
           run: () =>
-            withAccepted(plan.stack, ["data-loss", "outage"], () =>
-              destroyProtectedResources(stackRef, withJournal(state, journal, new Date())),
+            destroyProtectedResources(
+              accepting(stackRef, plan.stack, ["data-loss", "outage"]),
+              withJournal(state, journal, new Date()),
             ),
         },
       ],
@@ -90,12 +91,14 @@ function refuseForeignResources(state: StateExport): void {
 }
 
 /** The destroy would fail after the volumes are deleted. @throws UsageError if the stack has partners */
-async function refusePartners(state: StateExport): Promise<void> {
+async function refusePartners(state: StateExport, accepted: readonly string[]): Promise<void> {
   const spec = statusIn(state).partnerCheck;
   if (spec !== undefined)
-    await partnerCheck.run(spec, {}).catch((error: unknown) => {
-      throw new UsageError(messageOf(error));
-    });
+    await partnerCheck
+      .run(spec, {}, undefined, () => accepted)
+      .catch((error: unknown) => {
+        throw new UsageError(messageOf(error));
+      });
 }
 
 /** A targeted destroy would fail after the volumes are deleted. @throws UsageError if other resources need the network */

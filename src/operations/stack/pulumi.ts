@@ -1,6 +1,7 @@
 import { readdir, rm, stat } from "node:fs/promises";
 import { homedir } from "node:os";
 import { join, resolve } from "node:path";
+import { acceptVariable } from "../../actions/risks.js";
 import { type ProcessResult, type RunOptions, tryRun } from "../../runtime/process.js";
 import { componentType } from "../../state/component.js";
 import { UsageError } from "../errors.js";
@@ -19,6 +20,8 @@ export interface PulumiOptions extends Omit<RunOptions, "cwd"> {
   readonly configFile?: string;
   /** The URNs that updates and refreshes skip. */
   readonly excluded?: readonly string[];
+  /** The value of `CONSORTIUM_ACCEPT`. Default: the operator's. */
+  readonly acceptance?: string;
 }
 
 /** The error for a missing Pulumi CLI. */
@@ -27,7 +30,7 @@ const pulumiMissing = "pulumi is not on the PATH. Install it: https://www.pulumi
 /** Runs the Pulumi CLI non-interactively. If the CLI fails, returns its exit code instead of throwing. */
 export async function attemptPulumi(
   args: readonly string[],
-  { folder, stack, component, configFile, excluded = [], ...options }: PulumiOptions,
+  { folder, stack, component, configFile, excluded = [], acceptance, ...options }: PulumiOptions,
 ): Promise<ProcessResult> {
   const runsEngine = ["up", "preview", "refresh", "destroy"].includes(args[0] ?? "");
   const updates = runsEngine && !args.includes("--target");
@@ -40,9 +43,10 @@ export async function attemptPulumi(
     ...(updates ? excluded.flatMap((urn) => ["--exclude", urn]) : []),
     ...(stack === undefined ? [] : ["--stack", stack]),
   ] as const;
+  const env = { ...options.env, ...(acceptance && { [acceptVariable]: acceptance }) };
   const attempt = () =>
     withPassphrase(
-      () => tryRun(argv, { ...options, cwd: folder }),
+      () => tryRun(argv, { ...options, env, cwd: folder }),
       ({ code, stderr }) => (code === 0 ? "" : stderr),
     );
   let result = await attempt();

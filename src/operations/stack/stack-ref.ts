@@ -1,3 +1,4 @@
+import { acceptedIn } from "../../actions/risks.js";
 import type { StateExport } from "../../state/export.js";
 import type { SettingsSources } from "./project.js";
 import type { StateCache } from "./state-cache.js";
@@ -15,6 +16,8 @@ export interface StackRef extends SettingsSources {
   readonly component?: true;
   /** The URNs that updates skip, because they need an unreachable server. */
   readonly excluded?: readonly string[];
+  /** The value of `CONSORTIUM_ACCEPT` for Pulumi. Default: the operator's. */
+  readonly acceptance?: string;
   /** The state that all reads share; see `withSharedState`. */
   readonly state?: Promise<StateExport>;
   /** The export that `withSharedState` has started. It fails if the secrets cannot be decrypted. */
@@ -23,4 +26,10 @@ export interface StackRef extends SettingsSources {
   readonly cache?: StateCache;
   /** Set if the stack file alone was used to find the settings, because the state could not be read. */
   readonly isResolvedWithoutState?: true;
+}
+
+/** Returns a stack whose updates also accept these risks. @param network the name in the plan */
+export function accepting(stackRef: StackRef, network: string, ids: readonly string[]): StackRef {
+  const all = new Set([...acceptedIn(network, stackRef.acceptance), ...ids]);
+  return { ...stackRef, acceptance: `${network}:${[...all].join(",")}` };
 }

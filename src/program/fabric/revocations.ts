@@ -40,7 +40,9 @@ export async function publishAtStart({ plan, previous, mode, endsAfterMachines }
   if (!mode.isLive || mode.operation || endsAfterMachines) return false;
   if (!hasFabric(plan) || revokedAfter(plan, previous).length === 0) return false;
   await requireCurrentState().catch(failRun);
-  const report = await runInHook(() => publishRevocations(plan, previous)).catch(failRun);
+  const report = await runInHook(() => publishRevocations(plan, previous, { risks: mode.accepted })).catch(
+    failRun,
+  );
   for (const { identity, until } of report.left)
     await pulumi.log.info(
       `the revocation of ${identity} is not complete until ${until}. If this update fails before that, see ${publishCommand()}`,
@@ -106,7 +108,10 @@ export class Revocations {
     const keepKeysOut = async () => {
       if (!this.#isVerified) await this.#requirePublished();
       const { stack, orderers, peers } = ledgerVolumes(this.#plan, (one) => target.templateOf?.(one));
-      await runCheck({ action: "exposure-check", spec: { stack, orderers, peers, revoked } });
+      await runCheck({
+        action: "exposure-check",
+        spec: { stack, orderers, peers, revoked, risks: mode.accepted },
+      });
     };
     const published = withoutDependency(healthGate.result).then(async (result) => {
       if (result !== undefined) await keepKeysOut().catch(failRun);
@@ -142,7 +147,10 @@ export class Revocations {
     await requireCurrentState();
     const next = pulumi.output(this.#organizations.map(({ pki }) => adminOf(pki)));
     const admins = (await resolvedValue(next)) as SigningIdentity[];
-    return runInHook(() => publishRevocations(this.#plan, this.#update.previous, { ...options, admins }));
+    const { previous, mode } = this.#update;
+    return runInHook(() =>
+      publishRevocations(this.#plan, previous, { ...options, admins, risks: mode.accepted }),
+    );
   }
 
   /**

@@ -3,6 +3,7 @@ import { once } from "node:events";
 import { createServer } from "node:net";
 import { expect, test, vi } from "vitest";
 import { deletionSocket, requestDeletion } from "../../actions/gates/deletion.js";
+import { acceptedIn } from "../../actions/risks.js";
 import type { GateMember } from "../../actions/specs.js";
 import { serveDeletions } from "./deletion-guard.js";
 
@@ -18,9 +19,11 @@ test("a deletion is allowed without a check if no Pulumi program is running, as 
 test("in a stack with partners, only a running Pulumi program allows a deletion", async () => {
   const partnerCheck = { stack: "prod", partners: ["Bank"] };
   const spec = { network: newNetwork(), quorum: "orderers", member, partnerCheck };
-  await expect(requestDeletion.run(spec, {})).rejects.toThrow("shares a network with Bank");
+  await expect(requestDeletion.run(spec, {}, undefined, acceptedIn)).rejects.toThrow(
+    "shares a network with Bank",
+  );
   await serveDeletions(spec.network, "orderers", async () => {});
-  await expect(requestDeletion.run(spec, {})).resolves.toBeUndefined();
+  await expect(requestDeletion.run(spec, {}, undefined, acceptedIn)).resolves.toBeUndefined();
 });
 
 test("the running Pulumi program allows or rejects each deletion separately", async () => {

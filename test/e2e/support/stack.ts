@@ -8,7 +8,6 @@ import { labEnvironment } from "../../../dev/lab/environment.js";
 import type { Inventory } from "../../../dev/lab/inventory.js";
 import { inventoryFile } from "../../../dev/lab/lab.js";
 import { stateFolder } from "../../../dev/tools/environment.js";
-import { withAccepted } from "../../../src/actions/risks.js";
 import type { ChannelReport } from "../../../src/cli/fabric/verify.js";
 import type { StackInput } from "../../../src/config/schema.js";
 import { eventFile } from "../../../src/operations/event-file.js";
@@ -16,6 +15,7 @@ import type { DescribedBlock } from "../../../src/protocols/ledger.js";
 import { cachePath, checkoutPath } from "../../../src/runtime/checkout.js";
 import { type ProcessResult, tryRun } from "../../../src/runtime/process.js";
 import { statusIn } from "../../../src/state/status.js";
+import { withAccepted } from "../../support/accepted.js";
 import type { ReferenceStack } from "../../support/topology/stack.js";
 import { createWorkspace } from "./workspace.js";
 

@@ -62,6 +62,8 @@ async function applySettings(testEnv: TestEnvironment, values: SystemConfigSpec[
   await fiscoSystemConfig.run(
     { ...applied.spec, values },
     { admin: Object(revealSecrets(admin?.outputs)).hex },
+    undefined,
+    () => [],
   );
 }
 

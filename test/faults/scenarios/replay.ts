@@ -3,8 +3,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Operations } from "../../../src/actions/fabric/specs.js";
 import { serverOf } from "../../../src/actions/gates/member.js";
-import { withAccepted } from "../../../src/actions/risks.js";
 import { onHost } from "../../e2e/support/hosts.js";
+import { withAccepted } from "../../support/accepted.js";
 import { type Edit, organizationOf } from "../edits.js";
 import { admitInsurer, createOwner, expectNoChanges, mergedOperations } from "../partners/steps.js";
 import { addNotes, writeNote } from "../private-notes.js";

@@ -1,6 +1,6 @@
 import { cp, mkdtemp, rm } from "node:fs/promises";
 import { basename, join } from "node:path";
-import { withAccepted } from "../../../src/actions/risks.js";
+import { withAccepted } from "../../support/accepted.js";
 import { selecting } from "../../support/cli/cli.js";
 import { startFabricCa } from "../../support/fabric-ca.js";
 import { FabricTarget } from "../../support/load/fabric.js";

@@ -81,6 +81,8 @@ export class FakeStack {
   pendingUpdates = 0;
   /** The mode of the latest update. */
   mode: UpdateMode | undefined;
+  /** The risks that the latest update has accepted. */
+  accepted: readonly string[] = [];
   /** Makes `pulumi cancel` fail with this text. */
   cancelError: string | undefined;
   /** What a preview shows for a volume. */
@@ -122,7 +124,7 @@ export class FakeStack {
     this.store("network-id", "random:index/randomId:RandomId", { hex: "3f9a" });
     this.store("container", "docker:index/container:Container", {});
     vi.spyOn(processes, "tryRun").mockImplementation(async ([program, ...args], options) => {
-      if (program === "pulumi") return this.#pulumi(args, String(options?.stdin));
+      if (program === "pulumi") return this.#pulumi(args, options);
       if (program !== "restic") return { code: 127, stdout: "", stderr: `no fake for ${program}` };
       return this.storage.restic(args, options?.env?.RESTIC_REPOSITORY ?? "", options?.cwd);
     });
@@ -196,10 +198,10 @@ export class FakeStack {
     expect(this.effects.all).toEqual([]);
   }
 
-  async #pulumi(args: readonly string[], stdin: string): Promise<processes.ProcessResult> {
+  async #pulumi(args: readonly string[], { stdin, env }: processes.RunOptions = {}): Promise<processes.ProcessResult> {
     const [command, subcommand, name = ""] = args;
     const json = (value: unknown) => succeeded(JSON.stringify(value));
-    if (command === "up") return this.#up(args);
+    if (command === "up") return this.#up(args, env?.CONSORTIUM_ACCEPT);
     if (["refresh", "cancel", "destroy", "state"].includes(command ?? "")) {
       this.effects.record(`pulumi ${command}`);
       return command === "cancel" && this.cancelError
@@ -221,18 +223,19 @@ export class FakeStack {
         },
       });
     if (subcommand !== "import") return { code: 1, stdout: "", stderr: `no fake for ${args.join(" ")}` };
-    const { resources } = JSON.parse(stdin).deployment;
+    const { resources } = JSON.parse(String(stdin)).deployment;
     this.effects.record(`import ${readStoredJournal(resources).entries.at(-1)?.phase ?? "state"}`);
     this.resources = resources;
     return succeeded();
   }
 
-  async #up(args: readonly string[]): Promise<processes.ProcessResult> {
+  async #up(args: readonly string[], acceptance: string | undefined): Promise<processes.ProcessResult> {
     // Throws like the program if an operation forgets to state its mode.
     const status = storedStatus(this.resources);
-    const mode = readMode(status, acceptedIn("dev"));
+    const mode = readMode(status, acceptedIn("dev", acceptance));
     refuseUnfinishedOperation(status, mode);
     this.mode = mode.operation;
+    this.accepted = mode.accepted;
     const isForVolumes = this.mode?.scope === "volumes";
     expect(args.includes("--target")).toBe(isForVolumes);
     this.effects.record(isForVolumes ? "create volumes" : args.includes("--refresh") ? "up --refresh" : "up");
@@ -279,7 +282,7 @@ export class FakeStack {
             return { network: "3f9a", record: this.records.get(`${server} ${name}`) as never };
           },
           write: async (value) => {
-            if (name !== "journal")
+            if (name !== "journal" && name !== "revocations")
               this.effects.record(`${value ? "write" : "delete"} record ${name} on ${server}`);
             this.records.set(`${server} ${name}`, value);
           },

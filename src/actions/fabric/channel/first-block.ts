@@ -15,16 +15,16 @@ export interface GenesisBlock {
 }
 
 /** Creates the genesis block of a new network. Every run creates a different block, so the result must be stored. */
-export const genesis: Action<GenesisSpec, Record<string, never>, GenesisBlock> = {
+export const genesis = {
   async run(spec) {
     const block = genesisBlock(spec.genesis, { timestamp: new Date(), nonce: randomBytes(24) }, spec.anchors);
     return { block: Buffer.from(block).toString("base64"), hash: readBlock(block).hash };
   },
-};
+} satisfies Action<GenesisSpec, Record<string, never>, GenesisBlock>;
 
 /** Records a new network: Pulumi stores the spec, which holds the genesis settings. Creates the block of a system channel. */
 export const genesisRecord: Action<Partial<GenesisSpec>, Record<string, never>, Partial<GenesisBlock>> = {
-  run: async (spec) => (spec.genesis ? genesis.run({ genesis: spec.genesis }, {}) : {}),
+  run: async (spec) => (spec.genesis ? genesis.run({ genesis: spec.genesis }) : {}),
 };
 
 /** Fetches a channel's genesis block from the orderers, or creates it when none of them has the channel. */
@@ -40,7 +40,7 @@ export const firstBlock: Action<FirstBlockSpec, Pick<ConfigureChannelSecrets, "s
           failedAttempt,
         ),
       );
-      if (found === "none") return genesis.run(spec, {});
+      if (found === "none") return genesis.run(spec);
       const block = await new ChannelReader({ channel }, clients, deadline).genesisBlock();
       if (!block) throw new Error(`channel ${channel} no longer exists on the orderers`);
       return { block: Buffer.from(block).toString("base64"), hash: readBlock(block).hash };

@@ -6,7 +6,6 @@ import { lacksCrlsCommand, ledgersCommand } from "../../../topology/fabric/plan/
 import * as availability from "../../gates/availability.js";
 import * as waits from "../../gates/wait-for-quorum.js";
 import * as leases from "../../records/lease.js";
-import { withAccepted } from "../../risks.js";
 import { OrganizationClient } from "../organization-client.js";
 import { type JoiningPeer, lateJoin } from "./late-join.js";
 
@@ -62,8 +61,13 @@ function network(peers: Readonly<Record<string, FakePeer>>, outages: string[] = 
     quorum: { name: "peers-Org1", stack: "prod", network: "3f9a", members: [] },
     joins: ["clean", "revoked"].map((channel) => ({ channel, adminContext })),
   })) as unknown as JoiningPeer[];
-  const run = ({ skipsUnreachable = false } = {}) =>
-    lateJoin.run({ peers: joining, deployed: { channels: [], quorums: [] }, skipsUnreachable }, {});
+  const run = ({ skipsUnreachable = false, accepted = [] } = {}) =>
+    lateJoin.run(
+      { peers: joining, deployed: { channels: [], quorums: [] }, skipsUnreachable },
+      {},
+      undefined,
+      () => accepted,
+    );
   return { effects, run };
 }
 
@@ -90,7 +94,7 @@ test("a peer that a channel needs restarts only if the outage is accepted", asyn
     /only has not joined revoked.*clean is unavailable.*CONSORTIUM_ACCEPT=prod:outage.*CONSORTIUM_ACCEPT=prod:revoked-keys/s,
   );
   expect(effects).toEqual(["check only"]);
-  await withAccepted("prod", ["outage"], run);
+  await run({ accepted: ["outage"] });
   expect(effects).toContain("restart only with revoked");
 });
 

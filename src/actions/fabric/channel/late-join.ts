@@ -18,7 +18,7 @@ import { type WatchedChannels, waitUntilDispensable } from "../../gates/availabi
 import { runContainerAction } from "../../gates/container-action.js";
 import { waitForQuorum } from "../../gates/wait-for-quorum.js";
 import { createUpLease, withLease } from "../../records/lease.js";
-import { acceptance, acceptedIn } from "../../risks.js";
+import { acceptance } from "../../risks.js";
 import type { GateQuorum } from "../../specs.js";
 import { OrganizationClient } from "../organization-client.js";
 import type { Secrets } from "../specs.js";
@@ -52,7 +52,7 @@ const askSeconds = 60;
 
 /** Its secrets are the admins, by organisation. */
 export const lateJoin: Action<LateJoinSpec, Readonly<Record<string, Secrets>>> = {
-  run: ({ peers, deployed, skipsUnreachable }, admins) =>
+  run: ({ peers, deployed, skipsUnreachable }, admins, _previous, acceptedFor) =>
     withRuntime(async (runtime, connections) => {
       const found = peers.map(async (peer) => {
         const state = runtime.to(peer).then((service) => service.state());
@@ -65,7 +65,8 @@ export const lateJoin: Action<LateJoinSpec, Readonly<Record<string, Secrets>>> =
       const byQuorum = Map.groupBy(empty, ({ peer }) => peer.quorum.name).values();
       await Promise.all(byQuorum.map((all) => restartTogether(all, runtime, connections)));
       for (const restart of restarts.filter(({ hasLedgers }) => hasLedgers)) {
-        await requireDispensable(restart, deployed, runtime);
+        if (!acceptedFor(restart.peer.quorum.stack).includes("outage"))
+          await requireDispensable(restart, deployed, runtime);
         await restartTogether([restart], runtime, connections);
       }
     }),
@@ -109,7 +110,6 @@ async function requireDispensable(
   runtime: Runtime,
 ): Promise<void> {
   const { stack } = peer.quorum;
-  if (acceptedIn(stack).includes("outage")) return;
   const outages = await waitUntilDispensable(deployed, peer.name, runtime);
   if (outages.length === 0) return;
   const lines = [

@@ -43,7 +43,7 @@ export interface AllChannelsSpec extends MissingCrlsSpec {
 }
 
 /** Runs {@link publishMissing} for each channel. Its secrets hold a function, so it runs only in the caller's process. */
-export const publishMissingCrls: Action<AllChannelsSpec, MissingCrlsSecrets, PublicationResult[]> = {
+export const publishMissingCrls = {
   run: ({ channels, volumes, withRemovedNodes, ...spec }, secrets) =>
     withRuntime((runtime) => {
       const record = oneAtATime((channel, lost) => recordLateExposure(volumes, channel, lost));
@@ -60,7 +60,7 @@ export const publishMissingCrls: Action<AllChannelsSpec, MissingCrlsSecrets, Pub
         return result;
       });
     }, failFast),
-};
+} satisfies Action<AllChannelsSpec, MissingCrlsSecrets, PublicationResult[]>;
 
 type RecordLoss = (channel: string, lost: readonly RevokedCertificate[]) => Promise<void>;
 

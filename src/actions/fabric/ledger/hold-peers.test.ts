@@ -3,7 +3,6 @@ import { extended, newChain, storedNetwork } from "../../../../test/support/acti
 import * as scope from "../../../runtime/scope.js";
 import * as volumes from "../../../runtime/volume.js";
 import { awaitedFile } from "../../../topology/fabric/plan/peer-start.js";
-import { withAccepted } from "../../risks.js";
 import { holdPeers } from "./hold-peers.js";
 import { exposureCheck } from "./revocation-check.js";
 
@@ -17,7 +16,8 @@ function network(...peers: Parameters<typeof storedNetwork>[1]) {
   const stored = storedNetwork([before, latest, "unreachable"], peers);
   return {
     ...stored,
-    hold: () => holdPeers(stored.spec, (_, work) => work(stored.open)),
+    spec: { ...stored.spec, risks: [] },
+    hold: (...risks: string[]) => holdPeers({ ...stored.spec, risks }, (_, work) => work(stored.open)),
     awaited: async (peer: string) =>
       String(await stored.shellOf(peer)(`cat ${awaitedFile} 2>/dev/null || :`)),
   };
@@ -39,7 +39,7 @@ test("a height from before a restore is withdrawn, because the channel may never
 test("accepting the risk releases a waiting peer", async () => {
   const { hold, awaited } = network(before);
   await hold();
-  await withAccepted("prod", ["revoked-keys"], hold);
+  await hold("revoked-keys");
   expect(await awaited("p0")).toBe("ACCEPTED\n");
 });
 
@@ -53,16 +53,20 @@ test("a withdrawal that fails is reported with its remedy", async () => {
 });
 
 describe("if a volume that needs the record cannot be written,", () => {
-  const holdReadOnly = (running: string[]) => {
+  const holdReadOnly = (running: string[], risks: string[] = []) => {
     const { spec, open } = network(before);
-    return holdPeers(spec, (access, work) => work(access === "write" ? readOnly : open), running);
+    return holdPeers(
+      { ...spec, risks },
+      (access, work) => work(access === "write" ? readOnly : open),
+      running,
+    );
   };
 
   test("its peer is not started, unless the risk is accepted", async () => {
     await expect(holdReadOnly([])).rejects.toThrow(
       /p0 was not started.*CONSORTIUM_ACCEPT=prod:revoked-keys/s,
     );
-    await withAccepted("prod", ["revoked-keys"], () => holdReadOnly([]));
+    await holdReadOnly([], ["revoked-keys"]);
   });
 
   test("a running peer blocks nothing", () => expect(holdReadOnly(["p0"])).resolves.toBeUndefined());

@@ -6,10 +6,15 @@ import { logWarning } from "../../../runtime/scope.js";
 import { quote } from "../../../runtime/ssh/quote.js";
 import type { OpenVolume } from "../../../runtime/volume.js";
 import { acceptedLine, awaitedFile } from "../../../topology/fabric/plan/peer-start.js";
-import { acceptance, acceptedIn } from "../../risks.js";
+import { acceptance } from "../../risks.js";
 import type { LedgerVolumes } from "./ledger-volumes.js";
 import { longestLedger, readAllNodes } from "./stored-configs.js";
 import type { StoredNode } from "./stored-nodes.js";
+
+export interface GuardedLedgers extends Pick<LedgerVolumes, "stack" | "orderers" | "peers"> {
+  /** The IDs of the risks that the operator has accepted. */
+  readonly risks: readonly string[];
+}
 
 /** `withVolumes`, bound to connections. */
 export type UseVolumes = <T>(access: "read" | "write", work: (open: OpenVolume) => Promise<T>) => Promise<T>;
@@ -21,11 +26,11 @@ export type UseVolumes = <T>(access: "read" | "write", work: (open: OpenVolume) 
  * @throws Error if another peer must wait, and its volume cannot be written
  */
 export async function holdPeers(
-  { stack, orderers, peers }: Pick<LedgerVolumes, "stack" | "orderers" | "peers">,
+  { stack, orderers, peers, risks }: GuardedLedgers,
   useVolumes: UseVolumes,
   running: readonly string[] = [],
 ): Promise<void> {
-  const isAccepted = acceptedIn(stack).includes("revoked-keys");
+  const isAccepted = risks.includes("revoked-keys");
   const changed = new Map<string, string>();
   await useVolumes("read", async (open) => {
     const stored = await readAllNodes({ orderers, peers }, open);

@@ -7,7 +7,6 @@ import {
   signers,
   storedNetwork,
 } from "../../../../test/support/actions/fabric/stored-network.js";
-import { withAccepted } from "../../risks.js";
 import { acceptedAtStart, closeExposure, recordExposure } from "./revocation-check.js";
 
 const saved = extended(newChain("etcdraft"), 2);
@@ -17,7 +16,11 @@ async function startedWith(revokedKey: keyof typeof signers) {
   const { spec, open, write } = storedNetwork([saved, saved, "unreachable"], []);
   const { mspId, certificate } = signers[revokedKey];
   const serial = new X509Certificate(certificate).serialNumber.toLowerCase().replace(/^0+/, "");
-  const exposure = { ...spec, revoked: [{ identity: "Eve", mspId, serial, cas: [], wasEnforced: true }] };
+  const exposure = {
+    ...spec,
+    risks: [],
+    revoked: [{ identity: "Eve", mspId, serial, cas: [], wasEnforced: true }],
+  };
   await recordExposure(exposure, open);
   await acceptedAtStart(exposure, open);
   write("o1/chains/mychannel/blockfile_000000", blockFile(extended(saved, 2)));
@@ -37,7 +40,7 @@ test("the refusal stays, also after another start, until the risk is accepted", 
   await expect(closeExposure(exposure, open)).rejects.toThrow("CONSORTIUM_ACCEPT=prod:revoked-keys");
   await recordExposure(exposure, open);
   await expect(acceptedAtStart(exposure, open)).rejects.toThrow("block 3");
-  await withAccepted("prod", ["revoked-keys"], () => closeExposure(exposure, open));
+  await closeExposure({ ...exposure, risks: ["revoked-keys"] }, open);
   await acceptedAtStart(exposure, open);
 });
 

@@ -19,8 +19,8 @@ import {
   revokedSigners,
 } from "../../../topology/fabric/changes/pki/trust.js";
 import type { Action } from "../../action.js";
-import { acceptance, acceptedIn } from "../../risks.js";
-import { holdPeers } from "./hold-peers.js";
+import { acceptance } from "../../risks.js";
+import { type GuardedLedgers, holdPeers } from "./hold-peers.js";
 import type { LedgerVolumes } from "./ledger-volumes.js";
 import { longestLedger, newestConfig, readAllNodes } from "./stored-configs.js";
 import type { StoredLedger } from "./stored-ledger.js";
@@ -59,12 +59,12 @@ async function acceptedByOrderers(
  * @throws Error if the orderers must not start yet
  */
 export async function requirePeersStopped(
-  { stack, peers }: Pick<LedgerVolumes, "stack" | "peers">,
+  { stack, peers, risks }: GuardedLedgers,
   accepted: AcceptedKeys,
   runtime: Runtime,
 ): Promise<void> {
   const lost = lostRevocations(accepted);
-  if (lost.length === 0 || acceptedIn(stack).includes("revoked-keys")) return;
+  if (lost.length === 0 || risks.includes("revoked-keys")) return;
   const running = await runningPeers(peers, runtime);
   if (running.length === 0) return;
   const lines = [
@@ -82,7 +82,7 @@ async function runningPeers(peers: LedgerVolumes["peers"], runtime: Runtime): Pr
     .map(({ name }) => name);
 }
 
-export interface ExposureSpec extends Pick<LedgerVolumes, "stack" | "orderers"> {
+export interface ExposureSpec extends GuardedLedgers {
   readonly revoked: readonly RevokedCertificate[];
 }
 
@@ -90,8 +90,8 @@ export interface ExposureSpec extends Pick<LedgerVolumes, "stack" | "orderers"> 
  * Records the height from which the orderers will accept revoked keys, in lines of `CHANNEL HEIGHT SERIAL...`. The record
  * is in their volumes, so it survives an interruption, and disappears when they return to older data again.
  */
-export async function recordExposure({ stack, orderers, revoked }: ExposureSpec, open: OpenVolume) {
-  if (acceptedIn(stack).includes("revoked-keys")) return;
+export async function recordExposure({ orderers, revoked, risks }: ExposureSpec, open: OpenVolume) {
+  if (risks.includes("revoked-keys")) return;
   const nodes = await readNodes("orderer", orderers, open);
   const accepted = [...(await acceptedByOrderers(nodes, revoked))];
   await writeRecord(
@@ -105,11 +105,11 @@ export async function recordExposure({ stack, orderers, revoked }: ExposureSpec,
  * peer runs, every block that the peers lack is checked. A running peer commits them anyway.
  */
 export async function recordLateExposure(
-  { stack, orderers, peers }: Pick<LedgerVolumes, "stack" | "orderers" | "peers">,
+  { orderers, peers, risks }: GuardedLedgers,
   channel: string,
   lost: readonly RevokedCertificate[],
 ): Promise<void> {
-  if (acceptedIn(stack).includes("revoked-keys")) return;
+  if (risks.includes("revoked-keys")) return;
   await withRuntime(async (runtime, connections) => {
     if ((await runningPeers(peers, runtime)).length > 0) return;
     await withVolumes(connections, "read", async (open) => {
@@ -137,7 +137,7 @@ async function writeRecord(orderers: readonly StoredNode[], lines: readonly stri
 }
 
 /** {@link closeExposure} and {@link holdPeers} as an action. */
-export const exposureCheck: Action<ExposureSpec & Pick<LedgerVolumes, "peers">> = {
+export const exposureCheck: Action<ExposureSpec> = {
   run: (spec) =>
     withRuntime(async (runtime, connections) => {
       await withVolumes(connections, "inspect", (open) => closeExposure(spec, open));
@@ -176,8 +176,8 @@ async function readExposure({ orderers, revoked }: ExposureSpec, open: OpenVolum
   return { nodes, report: found.size > 0 ? lines.join("\n") : undefined };
 }
 
-function requireNoReport({ stack }: ExposureSpec, report: string | undefined): void {
-  if (!report || acceptedIn(stack).includes("revoked-keys")) return;
+function requireNoReport({ stack, risks }: ExposureSpec, report: string | undefined): void {
+  if (!report || risks.includes("revoked-keys")) return;
   const lines = [
     report,
     "No peer was started, because it would commit these blocks.",

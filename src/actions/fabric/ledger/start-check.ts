@@ -13,7 +13,7 @@ import { isConsenter } from "../../../topology/fabric/plan/endpoints.js";
 import type { HeightsByService } from "../../../topology/health/heights.js";
 import { highest } from "../../../topology/health/quorum/heights.js";
 import type { Action } from "../../action.js";
-import { acceptance, acceptedIn } from "../../risks.js";
+import { acceptance } from "../../risks.js";
 import type { LedgerVolumes } from "./ledger-volumes.js";
 import { acceptedAtStart, recordExposure, requirePeersStopped } from "./revocation-check.js";
 import { isLogged } from "./stored-ledger.js";
@@ -32,10 +32,12 @@ export interface StartCheckSpec extends LedgerVolumes {
 }
 
 /** Prevents a fork: fails if the orderers could reuse block numbers that a peer has already committed. */
-export const startCheck: Action<StartCheckSpec> = { run: checkStart };
+export const startCheck: Action<StartCheckSpec> = {
+  run: (spec, _secrets, _previous, acceptedFor) => checkStart(spec, acceptedFor(spec.stack)),
+};
 
 /** See {@link startCheck}. @throws Error that names the blocks and the remedy */
-export function checkStart(spec: StartCheckSpec): Promise<void> {
+export function checkStart(spec: StartCheckSpec, risks: readonly string[]): Promise<void> {
   return withRuntime(async (runtime, connections) => {
     const states = await Promise.allSettled(
       spec.orderers.map(async (one) => (await runtime.to(one)).state()),
@@ -45,13 +47,12 @@ export function checkStart(spec: StartCheckSpec): Promise<void> {
     );
     // If a majority is already running, skip the slow helper pods and read only the running orderers' volumes.
     const access = running.length >= raftQuorum(states.length) ? "inspect" : "read";
-    const needsConfirmation =
-      spec.hasPartners && running.length === 0 && !acceptedIn(spec.stack).includes("partner-fork");
-    const exposure = { ...spec, revoked: access === "read" ? (spec.revoked ?? []) : [] };
+    const needsConfirmation = spec.hasPartners && running.length === 0 && !risks.includes("partner-fork");
+    const exposure = { ...spec, risks, revoked: access === "read" ? (spec.revoked ?? []) : [] };
     const accepted = await withVolumes(connections, access, async (open) => {
       refuse(await startRefusal(spec, open));
       const keys = await acceptedAtStart(exposure, open);
-      await requirePeersStopped(spec, keys, runtime);
+      await requirePeersStopped(exposure, keys, runtime);
       if (needsConfirmation) refuse(await partnerRefusal(spec, open));
       return keys;
     });

@@ -2,7 +2,7 @@ import { common } from "@hyperledger/fabric-protos";
 import { afterEach, expect, test, vi } from "vitest";
 import { deliveredBlock, type TestWrite } from "../../../../test/support/protocols/delivered-block.js";
 import { encode } from "../../../protocols/fabric/blocks/message.js";
-import { withAccepted } from "../../risks.js";
+import { acceptedIn } from "../../risks.js";
 import { OrganizationClient } from "../organization-client.js";
 import { type StateDatabaseCheckSpec, stateDatabaseCheck } from "./state-database-check.js";
 
@@ -47,7 +47,12 @@ function check(ledger: readonly TestWrite[] | "down", changes: Partial<StateData
   );
   return {
     read,
-    result: stateDatabaseCheck.run({ ...base, ...changes }, { adminCert: "", adminKey: "" }, undefined),
+    result: stateDatabaseCheck.run(
+      { ...base, ...changes },
+      { adminCert: "", adminKey: "" },
+      undefined,
+      acceptedIn,
+    ),
   };
 }
 
@@ -92,11 +97,10 @@ test("data-loss accepts only a change to LevelDB, which keeps the peer's state",
   await expect(check(invalid, toLevel).result).rejects.toThrow(
     "run CONSORTIUM_ACCEPT=dev:data-loss pulumi up, and then: npx consortium recover node p0 --with-data",
   );
-  await withAccepted("dev", ["data-loss"], async () => {
-    expect(await check(invalid, toLevel).result).toEqual({ trade: 1 });
-    await expect(check([bad]).result).rejects.toThrow("would not keep");
-    await expect(check(invalid, { ...toLevel, replay: "join", subject: "p1" }).result).rejects.toThrow(
-      "Leave p1 out of the channel",
-    );
-  });
+  vi.stubEnv("CONSORTIUM_ACCEPT", "dev:data-loss");
+  expect(await check(invalid, toLevel).result).toEqual({ trade: 1 });
+  await expect(check([bad]).result).rejects.toThrow("would not keep");
+  await expect(check(invalid, { ...toLevel, replay: "join", subject: "p1" }).result).rejects.toThrow(
+    "Leave p1 out of the channel",
+  );
 });

@@ -4,7 +4,7 @@ import { messageOf } from "../../../runtime/ssh/errors.js";
 import type { LedgerCheck } from "../../../topology/fabric/changes/state-database.js";
 import type { AdminContext, FabricNode } from "../../../topology/fabric/state/specs.js";
 import type { Action } from "../../action.js";
-import { acceptance, acceptedIn } from "../../risks.js";
+import { acceptance } from "../../risks.js";
 import { OrganizationClient } from "../organization-client.js";
 import { queryPeerHeight, systemCall } from "../peers.js";
 import type { Secrets } from "../specs.js";
@@ -32,7 +32,7 @@ const progressBlocks = 10_000;
  * the peer's own identity, which may read every collection that the peer is a member of.
  */
 export const stateDatabaseCheck: Action<StateDatabaseCheckSpec, Secrets, Heights> = {
-  run: (spec, secrets) =>
+  run: (spec, secrets, _previous, acceptedFor) =>
     OrganizationClient.use(spec.adminContext, secrets, async (client) => {
       const { organization, stack } = spec.adminContext;
       const target = { ...organization, node: spec.node };
@@ -47,7 +47,7 @@ export const stateDatabaseCheck: Action<StateDatabaseCheckSpec, Secrets, Heights
         heights.set(channel, height);
         if (!conflict) continue;
         const text = conflictText(spec, channel, conflict);
-        if (!keepsState(spec) || !acceptedIn(stack).includes("data-loss")) throw new Error(text);
+        if (!keepsState(spec) || !acceptedFor(stack).includes("data-loss")) throw new Error(text);
         logWarning(`${spec.peer} keeps an invalid transaction in ${channel}. Next: ${rebuildCommand(spec)}`);
       }
       return Object.fromEntries(heights);

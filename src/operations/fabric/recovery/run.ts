@@ -3,7 +3,7 @@ import { copyVolume } from "../../../actions/copy-volume.js";
 import { ledgerVolumes } from "../../../actions/fabric/ledger/ledger-volumes.js";
 import { waitUntilQuorumHealthy } from "../../../actions/gates/bootstrap.js";
 import { observe } from "../../../actions/gates/observe.js";
-import { unreadLedgers, withAccepted } from "../../../actions/risks.js";
+import { unreadLedgers } from "../../../actions/risks.js";
 import type { WatchedQuorum } from "../../../actions/specs.js";
 import { raftQuorum } from "../../../protocols/fabric/quorum-size.js";
 import type { ConnectionPool } from "../../../runtime/connection-pool.js";
@@ -34,6 +34,7 @@ import { partnerHeightArgs, partnerHeightRefusals } from "../../partner-heights.
 import { stopWaves } from "../../power/power.js";
 import { inMode, pendingChanges, runUpdate, stackToRepair, volumesPhase } from "../../recovery/update.js";
 import { readDeployedState } from "../../stack/current-state.js";
+import { accepting } from "../../stack/stack-ref.js";
 import { assess, type Recovery } from "./assess.js";
 
 export interface RecoveryArgs {
@@ -155,7 +156,7 @@ function startPhase(
     name: "start",
     update: inMode(updated, "recovery"),
     async run(signal) {
-      await withAccepted(context.plan.stack, ["partner-fork"], () => runUpdate(updated, signal, "--refresh"));
+      await runUpdate(accepting(updated, context.plan.stack, ["partner-fork"]), signal, "--refresh");
       await waitUntilQuorumHealthy(watched, context.runtime);
     },
   };

@@ -1,8 +1,8 @@
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
 import { downHosts } from "../../../../dev/lab/down.js";
-import { withAccepted } from "../../../../src/actions/risks.js";
 import { cachePath } from "../../../../src/runtime/checkout.js";
+import { withAccepted } from "../../../support/accepted.js";
 import { findTransaction, hostilePayload, withDashboard } from "../../../support/browser.js";
 import { changedContainers, onHost } from "../../support/hosts.js";
 import { startHosts, writeServers } from "../environment.js";
