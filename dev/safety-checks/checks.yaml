@@ -973,6 +973,11 @@ src/program/checks.ts:
     test: test/resources/unsafe.test.ts
     title: would delete a machine
 
+src/actions/revision.ts:
+  - call: refuseForgotten(
+    test: test/operations/publish.test.ts
+    title: refused until the command that it names
+
 src/program/revision.ts:
   - call: 'runCheck({ action: "check-revision"'
     test: test/resources/unsafe.test.ts

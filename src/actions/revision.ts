@@ -8,10 +8,12 @@ import { scaled } from "../runtime/limits.js";
 import { messageOf } from "../runtime/ssh/errors.js";
 import type { DeploymentRecord, Revision } from "../state/deployment.js";
 import { unfinishedIn, unfinishedText } from "../state/journal.js";
+import type { KnownRevocations } from "../topology/network-type.js";
 import type { Action } from "./action.js";
 import { readReplicas } from "./records/journal.js";
 import { openRecordStore } from "./records/open.js";
 import type { RecordLocation, RecordReplica, RecordType } from "./records/record-store.js";
+import { refuseForgotten } from "./records/revocations.js";
 
 /** The location of a network's stored revision. */
 export interface RevisionSpec extends RecordLocation {
@@ -83,12 +85,21 @@ export async function requireCurrent(
   );
 }
 
+export interface RevisionCheckSpec extends RevisionSpec {
+  readonly journalSerial: number;
+  /** Absent in a recovery, which may need an older state. */
+  readonly revocations?: KnownRevocations | undefined;
+}
+
 /**
- * Fails if the Pulumi state is stale, or lacks an unfinished operation. Connection errors are ignored here, because the
- * preflight reports them.
+ * Fails if the Pulumi state is stale, or lacks an unfinished operation, or if the stack file has lost a published
+ * revocation. Connection errors are ignored here, because the preflight reports them.
  */
-export const checkRevision: Action<RevisionSpec & { readonly journalSerial: number }> = {
-  async run(spec) {
+export const checkRevision: Action<RevisionCheckSpec> = {
+  async run(spec, _secrets, _previous, acceptedFor) {
+    const forgotten = spec.revocations && refuseForgotten(spec, spec.revocations, acceptedFor(spec.stack));
+    // A stale state is reported first, because it may be the cause.
+    forgotten?.catch(() => {});
     const [journal] = await Promise.all([
       ConnectionPool.during((connections) => readReplicas(spec, connections), interactiveDialPolicy),
       withRevisionStores(spec, (stores) => requireCurrent(spec, stores)).catch((error: unknown) => {
@@ -100,6 +111,7 @@ export const checkRevision: Action<RevisionSpec & { readonly journalSerial: numb
       throw new StaleStateError(
         `the state is older than the servers' journal, in which ${unfinishedText(entry)}`,
       );
+    await forgotten;
   },
 };
 

@@ -5,6 +5,7 @@ import { sha256 } from "../protocols/formats/sha256.js";
 import type { DeploymentRecord } from "../state/deployment.js";
 import { formatRecord } from "../state/records.js";
 import type { Status } from "../state/status.js";
+import { networkTypes } from "../topology/networks.js";
 import { containerSpecV1 } from "../topology/plan/container-spec.js";
 import type { ResolvedImage } from "../topology/plan/images/catalogue.js";
 import type { Plan } from "../topology/plan/model/plan.js";
@@ -36,14 +37,24 @@ function defersCheck(plan: Plan, digest: string, { revision }: Status): boolean 
   return !plan.cluster && revision?.spec.digest === digest;
 }
 
-/** Fails if the state is stale, or if this machine's clock would misdate certificates. */
-async function checkOperator(plan: Plan, { networkId: network, revision, journal }: Status): Promise<void> {
+/** Fails if the state is stale, if the stack file has lost a revocation, or if this machine's clock would misdate certificates. */
+async function checkOperator({ plan, previous, mode }: Update): Promise<void> {
+  const { networkId: network, revision, journal } = previous;
   const location = replicaLocation(plan);
+  const [revocations] = mode.operation
+    ? []
+    : networkTypes.flatMap(({ certificates }) => certificates?.knownRevocations?.(plan, previous) ?? []);
   await Promise.all([
     network !== undefined &&
       runCheck({
         action: "check-revision",
-        spec: { ...location, network, revision: revision?.result, journalSerial: journal.serial },
+        spec: {
+          ...location,
+          network,
+          revision: revision?.result,
+          journalSerial: journal.serial,
+          revocations,
+        },
       }),
     pulumi.runtime.hasEngine() && runCheck({ action: "check-clock", spec: location }),
   ]);
@@ -71,10 +82,10 @@ export async function checkBeforeChanges(update: Update, digest: string): Promis
   const { plan, previous } = update;
   const isDeferred = defersCheck(plan, digest, previous);
   setStateCheck(async () => {
-    if (isDeferred) await checkOperator(plan, previous);
+    if (isDeferred) await checkOperator(update);
   });
   if (pulumi.runtime.isDryRun() || isDeferred) return;
-  for (const check of await Promise.allSettled([checkOperator(plan, previous), checkLease(update)]))
+  for (const check of await Promise.allSettled([checkOperator(update), checkLease(update)]))
     if (check.status === "rejected") failRun(check.reason);
 }
 

@@ -133,6 +133,13 @@ export interface HistoryRules {
   predict(plan: Plan, status: Status, update: ComparedUpdate): Prediction | undefined;
 }
 
+/** The revocations in a stack file and its state. */
+export interface KnownRevocations {
+  readonly serials: readonly string[];
+  /** How to add a revocation to the stack file, by the certificate's serial number, or else by its holder. */
+  readonly remedies: Readonly<Record<string, string>>;
+}
+
 /** For a network whose keys and certificates the stack issues. */
 export interface CertificateRules {
   /** Describes them after an update, so that the summary needs no secret. */
@@ -149,6 +156,8 @@ export interface CertificateRules {
   checksums?(plan: Plan): Readonly<Record<string, string>>;
   /** Names the holders of the keys whose revocation no update has completed. @param raw settings that may be invalid */
   unenforcedRevocations?(raw: Readonly<Record<string, unknown>>, status: Status): readonly string[];
+  /** Returns undefined if the plan has no such network. */
+  knownRevocations?(plan: Plan, status: Status): KnownRevocations | undefined;
   /** Returns the material of the requests with which monitoring reads what a member's ledgers trust, if it needs any. */
   trustRequests?(member: PlannedService): string | undefined;
 }

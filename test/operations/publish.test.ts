@@ -1,12 +1,15 @@
 import { readFileSync, writeFileSync } from "node:fs";
-import { expect, onTestFinished, test, vi } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { readerOf } from "../../src/actions/fabric/reader.js";
+import { checkRevision } from "../../src/actions/revision.js";
 import { SignerError } from "../../src/actions/signer-error.js";
 import * as prompts from "../../src/cli/output/prompt.js";
 import { readOperations } from "../../src/operations/fabric/operations.js";
 import * as currentState from "../../src/operations/stack/current-state.js";
+import { openStack } from "../../src/operations/stack/open.js";
 import * as crls from "../../src/protocols/fabric/pki/crl.js";
-import { storedJournal } from "../support/state/stored.js";
+import { knownRevocations } from "../../src/topology/fabric/changes/pki/known-revocations.js";
+import { storedJournal, storedStatus } from "../support/state/stored.js";
 import { ordererOrg } from "./support/channels.js";
 import { certificates, withKeys } from "./support/revocations.js";
 import { FakeStack } from "./support/stack.js";
@@ -121,4 +124,46 @@ test("a stale state publishes nothing", async () => {
   const { stack } = await revoking(user);
   vi.spyOn(currentState, "refuseStaleComparison").mockRejectedValue(new Error("the state is out of date"));
   await stack.expectRefusal("certs publish", "out of date");
+});
+
+describe("after a published entry was deleted from the stack file,", () => {
+  async function forgetting() {
+    const { stack } = await revoking();
+    const before = readFileSync(stack.file, "utf8");
+    await stack.expectSuccess(`certs revoke ${user}`);
+    await stack.expectSuccess("certs publish");
+    writeFileSync(stack.file, before);
+    const check = async (...accepted: string[]) => {
+      const { file, folder } = stack;
+      const { plan } = await openStack({ stack: "dev", label: "dev", file, folder }).desired();
+      const revocations = knownRevocations("dev", plan.networks.fabric, storedStatus(stack.resources));
+      const spec = { stack: "dev", servers: plan.servers, network: "3f9a", journalSerial: 0, revocations };
+      return checkRevision.run(spec, {}, undefined, () => accepted).then(() => "passes", String);
+    };
+    return { stack, check };
+  }
+
+  test("an update is refused until the command that it names has run", async () => {
+    const { stack, check } = await forgetting();
+    const [, remedy] = /Run: npx consortium (certs revoke User1@org1\S+ --key \S+)/.exec(await check()) ?? [];
+    await stack.expectSuccess(remedy);
+    expect(await check()).toBe("passes");
+  });
+
+  test("the acceptance of the risk deletes the record", async () => {
+    const { check } = await forgetting();
+    expect(await check()).toContain("CONSORTIUM_ACCEPT=dev:revoked-keys");
+    expect([await check("revoked-keys"), await check()]).toEqual(["passes", "passes"]);
+  });
+
+  test.each([
+    { record: [{ identity: user, serial: "1234" }], result: `Put the entry of ${user} back` },
+    { record: [{ identity: "Eve@gone.example.com", serial: "1234" }], result: "passes" },
+    { record: [{ identity: "constructor", serial: "__proto__" }], result: "passes" },
+    { record: { not: "a list" }, result: "passes" },
+  ])("the record $record gives: $result", async ({ record, result }) => {
+    const { stack, check } = await forgetting();
+    for (const name of stack.records.keys()) stack.records.set(name, record);
+    expect(await check()).toContain(result);
+  });
 });

@@ -66,9 +66,9 @@ describe("a restore onto new servers", () => {
     const stack = await lostNetwork();
     shareTrade(stack);
     await stack.expectRefusal(`${restore} --partner-height trade=11`, "forks the chain");
-    stack.effects.before("up", () => expect(acceptedIn("dev")).toEqual(["partner-fork"]));
+    stack.effects.before("up", () => expect(stack.accepted).toEqual(["partner-fork"]));
     await stack.expectSuccess(`${restore} --partner-height trade=10`);
-    expect(acceptedIn("dev")).toEqual([]);
+    expect(process.env.CONSORTIUM_ACCEPT).toBeFalsy();
   });
 
   test.each<Situation>([

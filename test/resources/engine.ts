@@ -87,7 +87,8 @@ export async function update(config: Record<string, unknown>, situation: Situati
     for (let turn = 0; turn < 5; turn++) await setImmediate();
     events.push(`${action} ${subjectOf(spec)}`.trim());
     for (const { name } of Object(spec).channels?.channels ?? []) events.push(`${events.at(-1)} for ${name}`);
-    const result = results[action] ?? (action === "untracked-containers" ? [] : {});
+    const given = results[action] ?? (action === "untracked-containers" ? [] : {});
+    const result = typeof given === "function" ? given(spec) : given;
     if (result instanceof Error) throw result;
     return result;
   };

@@ -186,6 +186,12 @@ describe("a revocation in the stack file", async () => {
     expect(events.slice(-2)).toEqual(["publish-missing-crls", "untracked-containers"]);
   });
 
+  test("is compared with the record of the published ones", async () => {
+    const check = vi.fn(() => new Error("compared"));
+    await expect(update(settings, { state, results: { "check-revision": check } })).rejects.toThrow();
+    expect(check.mock.calls).toMatchObject([[{ revocations: { serials: [serial] } }]]);
+  });
+
   test("is named if the update stops before that, with the command that publishes it", async () => {
     const warn = vi.spyOn(log, "warn");
     await expect(update(settings, { state, ...failing("check-lease") })).rejects.toThrow(

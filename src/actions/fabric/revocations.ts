@@ -27,6 +27,7 @@ import { issuedIn, storedSignatures } from "../../topology/fabric/state/pki.js";
 import { type StoredCa, storedAdmins, storedCas } from "../../topology/fabric/state/signing-keys.js";
 import { channelBeingDeleted } from "../../topology/fabric/state/status.js";
 import { watchedQuorum } from "../gates/member.js";
+import { replicaLocation } from "../records/journal.js";
 import { actions } from "../registry.js";
 import { ledgerVolumes } from "./ledger/ledger-volumes.js";
 import { ordererConnections } from "./orderer-connections.js";
@@ -128,6 +129,7 @@ async function publishEntries(
     channels: names,
     revoked,
     deadlineSeconds,
+    records: { ...replicaLocation(plan), network: status.networkId ?? "" },
     volumes: { ...ledgerVolumes(plan), risks },
     withRemovedNodes: withRemovedNodes(revoked, plan.services),
   };

@@ -60,7 +60,7 @@ ${lines.join("\n")}
       removeContainers,
       `nets=$(docker network ls -q ${filter}); [ -z "$nets" ] || docker network rm $nets`,
       `for v in $current; do ${removeVolume("")}; done`,
-      `[ ! -d ${quote(directory)} ] || find ${quote(directory)} -mindepth 1 -maxdepth 1 ! -name owner ! -name markers ! -name '*lease*' ! -name events.jsonl ! -name journal.json ! -name '*${suffix}' -exec rm -rf {} +`,
+      `[ ! -d ${quote(directory)} ] || find ${quote(directory)} -mindepth 1 -maxdepth 1 ! -name owner ! -name markers ! -name '*lease*' ! -name events.jsonl ! -name journal.json ! -name revocations.json ! -name '*${suffix}' -exec rm -rf {} +`,
     ),
   };
 }

@@ -22,6 +22,7 @@ import {
 } from "./changes/history/known-channels.js";
 import { unsupportedMoves } from "./changes/history/moves.js";
 import { fabricRefusals } from "./changes/history/refusals.js";
+import { knownRevocations } from "./changes/pki/known-revocations.js";
 import { planPki } from "./changes/pki/plan.js";
 import {
   checkIntermediateCas,
@@ -158,6 +159,8 @@ const fabricCertificates: CertificateRules = {
     ),
   unenforcedRevocations: (raw, status) =>
     issuedIn(status).keys.length > 0 ? unenforcedIdentities(writtenRevocations(raw), issuedIn(status)) : [],
+  knownRevocations: ({ stack, networks: { fabric } }, status) =>
+    fabric && knownRevocations(stack, fabric, status),
   trustRequests: ({ role, owner = "" }) => (role === "peer" ? material.trustRequests(owner) : undefined),
 };
 

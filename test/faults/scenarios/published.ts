@@ -15,7 +15,7 @@ export const revocationPublished: Scenario = {
   title:
     "certs publish runs while a chaincode's source is missing, a server is off, and a rebuild is unfinished",
   holds:
-    "a client with the key commits until then and never afterwards; the next update records the revocations",
+    "a client with the key commits until then and never afterwards; the next update records the revocations, or refuses a stack file that has lost one",
   starts: "nothing",
   testEnv: "drills",
   async run({ testEnv, findings }) {
@@ -31,6 +31,13 @@ export const revocationPublished: Scenario = {
     findings.note(`without the source: ${await publishAgainstClient(testEnv, "Ann")}`);
     findings.expectOutput(await testEnv.pulumiError("up", "--skip-preview"), "npx consortium certs publish");
     fromBinary("published");
+
+    // The stack file loses the entry before an update has recorded it.
+    await testEnv.configure();
+    const refusal = await testEnv.pulumiError("up", "--skip-preview");
+    const [, remedy = ""] = /Run: npx consortium (certs revoke Ann@\S+ --key \S+)/.exec(refusal) ?? [];
+    findings.expect(remedy !== "", `the update has not named the lost revocation: ${refusal.slice(-800)}`);
+    await stack.consortium(...remedy.split(" "), "--yes");
 
     await injectFault(lab, "stop", ["s4"], {});
     findings.note(`with a server off: ${await publishAgainstClient(testEnv, "Bob")}`);

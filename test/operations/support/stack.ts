@@ -198,7 +198,10 @@ export class FakeStack {
     expect(this.effects.all).toEqual([]);
   }
 
-  async #pulumi(args: readonly string[], { stdin, env }: processes.RunOptions = {}): Promise<processes.ProcessResult> {
+  async #pulumi(
+    args: readonly string[],
+    { stdin, env }: processes.RunOptions = {},
+  ): Promise<processes.ProcessResult> {
     const [command, subcommand, name = ""] = args;
     const json = (value: unknown) => succeeded(JSON.stringify(value));
     if (command === "up") return this.#up(args, env?.CONSORTIUM_ACCEPT);

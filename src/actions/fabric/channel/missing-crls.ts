@@ -8,6 +8,7 @@ import { logWarning } from "../../../runtime/scope.js";
 import { messageOf } from "../../../runtime/ssh/errors.js";
 import { notInForce, type RevokedCertificate } from "../../../topology/fabric/changes/pki/trust.js";
 import type { Action } from "../../action.js";
+import { type NetworkLocation, recordPublished } from "../../records/revocations.js";
 import { SignerError } from "../../signer-error.js";
 import { recordLateExposure } from "../ledger/revocation-check.js";
 import type { ConfigureChannelSecrets } from "../specs.js";
@@ -37,6 +38,7 @@ export interface MissingCrlsSecrets extends ConfigureChannelSecrets {
 
 export interface AllChannelsSpec extends MissingCrlsSpec {
   readonly channels: readonly string[];
+  readonly records: NetworkLocation;
   readonly volumes: Parameters<typeof recordLateExposure>[0];
   /** The MSP IDs that have revoked a node which is no longer deployed. */
   readonly withRemovedNodes: readonly string[];
@@ -44,10 +46,10 @@ export interface AllChannelsSpec extends MissingCrlsSpec {
 
 /** Runs {@link publishMissing} for each channel. Its secrets hold a function, so it runs only in the caller's process. */
 export const publishMissingCrls = {
-  run: ({ channels, volumes, withRemovedNodes, ...spec }, secrets) =>
-    withRuntime((runtime) => {
+  run: ({ channels, records, volumes, withRemovedNodes, ...spec }, secrets) =>
+    withRuntime(async (runtime) => {
       const record = oneAtATime((channel, lost) => recordLateExposure(volumes, channel, lost));
-      return inParallel(4, channels, async (channel) => {
+      const results = await inParallel(4, channels, async (channel) => {
         const result = await publishMissing(channel, spec, record, secrets, runtime);
         for (const mspId of result.error === undefined ? withRemovedNodes : [])
           await orderersOf(channel, spec, secrets, runtime)
@@ -59,6 +61,9 @@ export const publishMissingCrls = {
             );
         return result;
       });
+      const added = results.flatMap(({ published }) => published).filter(({ wasEnforced }) => !wasEnforced);
+      if (added.length > 0) await recordPublished(records, added);
+      return results;
     }, failFast),
 } satisfies Action<AllChannelsSpec, MissingCrlsSecrets, PublicationResult[]>;
 

@@ -47,6 +47,9 @@ export function unenforcedIdentities(written: readonly Revocation[], issued: Iss
   return [...new Set(pending.map(({ identity }) => identity))];
 }
 
+/** Names the holders of a client CA's certificates. */
+export const clientsOf = (ca: string) => `clients of ${summarize(ca).name}`;
+
 const withoutLeadingZeros = (serial: string) => serial.replace(/^0+(?=.)/, "");
 
 /** Returns the certificates that the entries of the stack's CAs and the CRLs of client CAs revoke. */
@@ -75,7 +78,7 @@ export function revokedCertificates(
       const listedIn = (crls: readonly string[] = []) =>
         new Set(crls.flatMap((crl) => serialsInCrl(crl, ca)));
       const published = listedIn(issued.publishedClientCrls);
-      const common = { identity: `clients of ${summarize(ca).name}`, mspId, cas: [keyFingerprint(ca)] };
+      const common = { identity: clientsOf(ca), mspId, cas: [keyFingerprint(ca)] };
       return [...listedIn(clientCas?.crls)].map((serial) => ({
         ...common,
         serial: withoutLeadingZeros(serial),
