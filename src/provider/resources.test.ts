@@ -2,6 +2,7 @@ import { execFileSync } from "node:child_process";
 import { afterEach, expect, test, vi } from "vitest";
 import type { Action } from "../actions/action.js";
 import { actions } from "../actions/registry.js";
+import { acceptedIn } from "../actions/risks.js";
 import { sleep } from "../runtime/poll.js";
 import { logProgress, scopedCache } from "../runtime/scope.js";
 import { appliedOutput } from "../state/applied.js";
@@ -31,7 +32,7 @@ test("an action gets the secrets and the previous result, and the outputs have n
     applied: appliedOutput('{"batch":10}'),
     result: { revision: 2 },
   });
-  expect(run).toHaveBeenCalledWith({ batch: 10 }, { key: "CANARY" }, { revision: 1 });
+  expect(run).toHaveBeenCalledWith({ batch: 10 }, { key: "CANARY" }, { revision: 1 }, acceptedIn);
 });
 
 test.each([secret("CANARY"), { nested: [secret("CANARY")] }])(
