@@ -134,8 +134,7 @@ export class Images extends pulumi.ComponentResource {
           ...this.#args.server(server).withTeardown,
         },
       );
-      const present = this.#present.get(server) ?? new Map<string, docker.RemoteImage>();
-      this.#present.set(server, present.set(image.name, delivered));
+      this.#present.getOrInsert(server, new Map()).set(image.name, delivered);
     }
   }
 

@@ -261,12 +261,8 @@ async function confirm({
 }
 
 async function ask(question: string): Promise<string> {
-  const terminal = createPrompt();
-  try {
-    return (await terminal.question(`${question} `)).trim();
-  } finally {
-    terminal.close();
-  }
+  using terminal = createPrompt();
+  return (await terminal.question(`${question} `)).trim();
 }
 
 /**

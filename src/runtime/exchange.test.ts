@@ -3,7 +3,7 @@ import { type AddressInfo, connect, createServer, type Server, type Socket } fro
 import { Duplex } from "node:stream";
 import { afterEach, describe, expect, test } from "vitest";
 import { useLimits } from "../../test/support/runtime/limits.js";
-import { exchange, httpGet, httpGetUpTo, httpPost, persistentPost, shortReason } from "./exchange.js";
+import { exchange, http, httpGet, httpPost, persistentPost, shortReason } from "./exchange.js";
 
 let server: Server | undefined;
 afterEach(() => {
@@ -144,7 +144,7 @@ describe("HTTP over a stream that is not a socket", () => {
 
   test("a request can have a lower size limit", async () => {
     const stream = peer(`${ok}\r\n${"x".repeat(512 * 1024 + 1)}`, "stays open");
-    await expect(httpGetUpTo(512 * 1024, stream, "x", "/")).rejects.toThrow("larger than 0.5 MiB");
+    await expect(http(stream, { maxBytes: 512 * 1024 })).rejects.toThrow("larger than 0.5 MiB");
   });
 
   test("a request includes its credentials and the body's length in bytes", async () => {

@@ -3,6 +3,7 @@ import type { Duplex } from "node:stream";
 import { ByteQueue } from "./bytes.js";
 import { limits } from "./limits.js";
 import { messageOf } from "./ssh/errors.js";
+import { withTimeout } from "./timeout.js";
 
 /** An import of the module would load its WebSocket client too, which delays every start by 50 ms. */
 export const { request: httpRequest } = process.getBuiltinModule("node:http");
@@ -40,22 +41,14 @@ export function exchange(
 /** Runs one request within the response timeout, and closes the connection. */
 async function useOnce<T>(socket: Duplex, send: () => Promise<T>, seconds?: number): Promise<T> {
   try {
-    return await inTime(send, seconds);
+    return await inTime(send(), seconds);
   } finally {
     close(socket);
   }
 }
 
-async function inTime<T>(send: () => Promise<T>, seconds = limits.answerSeconds): Promise<T> {
-  let timer: NodeJS.Timeout | undefined;
-  const timeout = new Promise<never>((_, reject) => {
-    timer = setTimeout(() => reject(new Error(`no response within ${seconds} s`)), seconds * 1000);
-  });
-  try {
-    return await Promise.race([send(), timeout]);
-  } finally {
-    clearTimeout(timer);
-  }
+function inTime<T>(work: Promise<T>, seconds = limits.answerSeconds): Promise<T> {
+  return withTimeout(seconds, work, () => new Error(`no response within ${seconds} s`));
 }
 
 const close = (socket: Duplex) => void socket.on("error", () => {}).destroy();
@@ -70,11 +63,23 @@ export interface HttpResponse {
   readonly body: string;
 }
 
+interface HttpOptions extends RequestOptions {
+  readonly body?: string | Uint8Array;
+  /** The limit of the response's body. Default: `limits.outputBytes` */
+  readonly maxBytes?: number;
+  /** Default: `limits.answerSeconds` */
+  readonly seconds?: number;
+}
+
 /**
- * Sends one GET over an open connection, and closes it.
- * @param login credentials for HTTP basic authentication
+ * Sends one request over an open connection, and closes it.
  * @throws Error if the response is not HTTP, is truncated or too large, or times out.
  */
+export function http(socket: Duplex, { seconds, ...options }: HttpOptions): Promise<HttpResponse> {
+  return useOnce(socket, () => roundTrip(socket, options), seconds);
+}
+
+/** Sends one GET, like {@link http}. @param login credentials for HTTP basic authentication */
 export function httpGet(
   socket: Duplex,
   host: string,
@@ -85,27 +90,7 @@ export function httpGet(
   return http(socket, { path, auth, headers: { Host: host, Accept: "*/*" } });
 }
 
-/** Sends one GET with these headers and its own timeout, like {@link httpGet}. */
-export function httpGetWithin(
-  seconds: number,
-  socket: Duplex,
-  path: string,
-  headers: Readonly<Record<string, string>>,
-): Promise<HttpResponse> {
-  return http(socket, { path, headers }, undefined, seconds);
-}
-
-/** Like {@link httpGet}, with its own limit on the size of the body. */
-export function httpGetUpTo(
-  maxBytes: number,
-  socket: Duplex,
-  host: string,
-  path: string,
-): Promise<HttpResponse> {
-  return http(socket, { path, maxBytes, headers: { Host: host, Accept: "*/*" } });
-}
-
-/** Sends one POST, like {@link httpGet}. @param type the content type. Default: JSON */
+/** Sends one POST, like {@link http}. @param type the content type. Default: JSON */
 export function httpPost(
   socket: Duplex,
   host: string,
@@ -114,7 +99,7 @@ export function httpPost(
   type = "application/json",
 ): Promise<HttpResponse> {
   const headers = { Host: host, ...contentHeaders(body, type) };
-  return http(socket, { method: "POST", path, headers }, body);
+  return http(socket, { method: "POST", path, headers, body });
 }
 
 /**
@@ -131,7 +116,7 @@ export function persistentPost(host: string, connect: () => Promise<Duplex>) {
     const socket = kept?.writable ? kept : await open();
     const headers = { Host: host, Connection: "keep-alive", ...contentHeaders(body, "application/json") };
     try {
-      return { socket, response: await inTime(() => roundTrip(socket, { method: "POST", headers }, body)) };
+      return { socket, response: await inTime(roundTrip(socket, { method: "POST", headers, body })) };
     } catch (error) {
       close(socket);
       throw error;
@@ -159,27 +144,7 @@ const contentHeaders = (body: string | Uint8Array, type: string) => ({
   "Content-Length": Buffer.byteLength(body),
 });
 
-/** Sends one DELETE, like {@link httpGet}. */
-export function httpDelete(socket: Duplex, host: string, path: string): Promise<HttpResponse> {
-  return http(socket, { method: "DELETE", path, headers: { Host: host } });
-}
-
-type HttpOptions = RequestOptions & { readonly maxBytes?: number };
-
-function http(
-  socket: Duplex,
-  options: HttpOptions,
-  body?: string | Uint8Array,
-  seconds?: number,
-): Promise<HttpResponse> {
-  return useOnce(socket, () => roundTrip(socket, options, body), seconds);
-}
-
-async function roundTrip(
-  socket: Duplex,
-  { maxBytes, ...options }: HttpOptions,
-  body?: string | Uint8Array,
-): Promise<HttpResponse> {
+async function roundTrip(socket: Duplex, { body, maxBytes, ...options }: HttpOptions): Promise<HttpResponse> {
   const response = await responseTo(httpRequest({ ...options, createConnection: () => socket }).end(body));
   return { status: response.statusCode ?? 0, body: await readBody(response, maxBytes) };
 }

@@ -8,6 +8,7 @@ import { type Duplex, finished } from "node:stream";
 import type { Client } from "@grpc/grpc-js";
 import { limits } from "./limits.js";
 import { socketDirectory } from "./socket-directory.js";
+import { withTimeout } from "./timeout.js";
 
 /** A gRPC server, by the name and the CA (PEM) of its TLS certificate. */
 export interface GrpcServer {
@@ -60,22 +61,16 @@ export async function takeChannel(route: GrpcRoute, server: GrpcServer): Promise
 
 function dialInTime({ dial, connectSeconds }: GrpcRoute): Promise<Duplex> {
   if (connectSeconds === undefined) return dial();
-  return new Promise((resolve, reject) => {
-    let isLate = false;
-    const timer = setTimeout(() => {
-      isLate = true;
-      reject(new Error(`no connection within ${connectSeconds} s`));
-    }, connectSeconds * 1000);
-    dial()
-      .then((tunnel) => (isLate ? tunnel.on("error", () => {}).destroy() : resolve(tunnel)), reject)
-      .finally(() => clearTimeout(timer));
+  const dialling = dial();
+  return withTimeout(connectSeconds, dialling, () => {
+    dialling.then((late) => late.on("error", () => {}).destroy()).catch(() => {});
+    return new Error(`no connection within ${connectSeconds} s`);
   });
 }
 
 /** Offers a channel to the next call of this route. */
 export function keepChannel(route: GrpcRoute, server: GrpcServer, channel: GrpcChannel): void {
-  const channels = idle.get(route.owner) ?? new Map();
-  idle.set(route.owner, channels);
+  const channels = idle.getOrInsert(route.owner, new Map());
   const key = keyOf(route, server);
   if (channels.has(key)) channel.close();
   else channels.set(key, { channel, timer: setTimeout(channel.close, idleMs).unref() });

@@ -8,7 +8,7 @@ import { connect, type Socket } from "node:net";
 import { join } from "node:path";
 import type { Duplex } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
-import { httpGetUpTo, shortReason } from "../../runtime/exchange.js";
+import { http, shortReason } from "../../runtime/exchange.js";
 import { limits } from "../../runtime/limits.js";
 import { asOperationsClient } from "../../runtime/operations-client.js";
 import type { ServiceHandle } from "../../runtime/runtime.js";
@@ -160,7 +160,7 @@ async function get(
   { host, path }: Readonly<Record<"host" | "path", string>>,
   maxBytes: number = limits.outputBytes,
 ): Promise<string> {
-  const { status, body } = await httpGetUpTo(maxBytes, socket, host, path);
+  const { status, body } = await http(socket, { path, maxBytes, headers: { Host: host, Accept: "*/*" } });
   if (status !== 200) throw new Error(`${path} returned ${status}`);
   return body;
 }

@@ -17,6 +17,7 @@ import {
 import { certificatesIn } from "../../protocols/formats/certificate-summary.js";
 import { ByteQueue } from "../../runtime/bytes.js";
 import { limits } from "../../runtime/limits.js";
+import { withTimeout } from "../../runtime/timeout.js";
 import type { TlsClient } from "../tls-over.js";
 import { contentType, protocolVersion, RecordCipher, Records, withLength } from "./sm-records.js";
 
@@ -46,17 +47,12 @@ const maxMessageBytes = 16 * 1024;
 export async function smTlsOver(socket: Duplex, name: string, client: TlsClient): Promise<Duplex> {
   const seconds = limits.handshakeSeconds;
   const records = new Records(socket.on("error", () => {}));
-  let timer: NodeJS.Timeout | undefined;
-  const timeout = new Promise<never>((_, reject) => {
-    timer = setTimeout(() => reject(new Error(`no TLS handshake within ${seconds} s`)), seconds * 1000);
-  });
+  const timedOut = () => new Error(`no TLS handshake within ${seconds} s`);
   try {
-    await Promise.race([handshake(records, name, client), timeout]);
+    await withTimeout(seconds, handshake(records, name, client), timedOut);
   } catch (error) {
     socket.destroy();
     throw error;
-  } finally {
-    clearTimeout(timer);
   }
   return new Duplex({
     allowHalfOpen: false,

@@ -1,4 +1,4 @@
-import { mkdtemp, rm } from "node:fs/promises";
+import { mkdtempDisposable } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Readable } from "node:stream";
@@ -222,21 +222,17 @@ async function deliver(
   servers: readonly Host[],
   pool: ConnectionPool,
 ): Promise<void> {
-  const folder = await mkdtemp(join(tmpdir(), "consortium-image-"));
-  try {
-    const archive = join(folder, "image.tar");
-    requireSuccess(builder, `docker save ${reference}`, await builder.save(reference, archive));
-    const image = await readArchive(archive);
-    if (image.architecture !== architecture)
-      throw new Error(
-        `${name} was built for ${image.architecture}, but the servers are ${architecture}. Use base images for ${architecture}, or set build.server to such a server`,
-      );
-    const images = [{ name, id: image.id, reference, archive }];
-    const others = servers.filter((server) => server.name !== build.builder?.name);
-    await inParallel(concurrentServers, others, async (server) =>
-      loadImages(await pool.to(server), { server, images }),
+  await using folder = await mkdtempDisposable(join(tmpdir(), "consortium-image-"));
+  const archive = join(folder.path, "image.tar");
+  requireSuccess(builder, `docker save ${reference}`, await builder.save(reference, archive));
+  const image = await readArchive(archive);
+  if (image.architecture !== architecture)
+    throw new Error(
+      `${name} was built for ${image.architecture}, but the servers are ${architecture}. Use base images for ${architecture}, or set build.server to such a server`,
     );
-  } finally {
-    await rm(folder, { recursive: true, force: true });
-  }
+  const images = [{ name, id: image.id, reference, archive }];
+  const others = servers.filter((server) => server.name !== build.builder?.name);
+  await inParallel(concurrentServers, others, async (server) =>
+    loadImages(await pool.to(server), { server, images }),
+  );
 }

@@ -70,17 +70,13 @@ export function remoteDocker(connection: Connection, server: string): DockerCli 
       });
     },
     async save(reference, file) {
-      const handle = await open(file, "w");
+      await using handle = await open(file, "w");
       // Chunks may arrive before the previous write has finished.
       let written: Promise<unknown> = Promise.resolve();
       const onStdout = (chunk: Buffer) => (written = written.then(() => handle.appendFile(chunk)));
-      try {
-        const result = await connection.exec(command(["save", reference]), { onStdout, timeoutSeconds });
-        await written;
-        return result;
-      } finally {
-        await handle.close();
-      }
+      const result = await connection.exec(command(["save", reference]), { onStdout, timeoutSeconds });
+      await written;
+      return result;
     },
   };
 }

@@ -1,4 +1,4 @@
-import { mkdtemp, readFile, rm } from "node:fs/promises";
+import { mkdtempDisposable, readFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { sha256 } from "../../protocols/formats/sha256.js";
@@ -38,18 +38,14 @@ export async function readRelease(
 }
 
 async function download(url: string): Promise<Buffer> {
-  const folder = await mkdtemp(join(tmpdir(), "consortium-release-"));
-  try {
-    const file = join(folder, releaseFileName);
-    const options =
-      "--fail --silent --show-error --location --globoff --proto =https --retry 2 --connect-timeout 15 --speed-time 60";
-    const { code, stderr } = await tryRun(["curl", ...options.split(" "), "--output", file, url], {
-      timeoutSeconds: limits.transferSeconds,
-      signal: currentScope()?.signal,
-    });
-    if (code !== 0) throw new Error(stderr.match(/^curl: .*/gm)?.at(-1) ?? lastLines(stderr, 1));
-    return await readFile(file);
-  } finally {
-    await rm(folder, { recursive: true, force: true });
-  }
+  await using folder = await mkdtempDisposable(join(tmpdir(), "consortium-release-"));
+  const file = join(folder.path, releaseFileName);
+  const options =
+    "--fail --silent --show-error --location --globoff --proto =https --retry 2 --connect-timeout 15 --speed-time 60";
+  const { code, stderr } = await tryRun(["curl", ...options.split(" "), "--output", file, url], {
+    timeoutSeconds: limits.transferSeconds,
+    signal: currentScope()?.signal,
+  });
+  if (code !== 0) throw new Error(stderr.match(/^curl: .*/gm)?.at(-1) ?? lastLines(stderr, 1));
+  return await readFile(file);
 }

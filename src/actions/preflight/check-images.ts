@@ -1,5 +1,5 @@
 import type { Duplex } from "node:stream";
-import { httpGetWithin } from "../../runtime/exchange.js";
+import { http } from "../../runtime/exchange.js";
 import { limits } from "../../runtime/limits.js";
 import { sanitize } from "../../runtime/sanitize.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
@@ -34,7 +34,7 @@ export async function checkImages(
   { login, onHub }: ImageAccess,
 ): Promise<PreflightRow[]> {
   const get = async (path: string, headers = {}) =>
-    httpGetWithin(limits.commandSeconds, await connect(), path, { Host: "docker", ...headers });
+    http(await connect(), { path, headers: { Host: "docker", ...headers }, seconds: limits.commandSeconds });
   const present = await Promise.all(pulls.map((image) => get(`/images/${image}/json`)));
   const missing = pulls.filter((_, index) => present[index]?.status !== 200);
   const request = async (image: string) => {

@@ -61,19 +61,11 @@ export async function readPackage(
 }
 
 async function readTar(path: string, known: DigestSource): Promise<PackageReading> {
-  const file = await open(path, "r");
-  let headers: readonly TarHeader[];
-  try {
-    const magic = Buffer.alloc(2);
-    await file.read(magic, 0, 2, 0);
-    if (magic.equals(Buffer.from([0x1f, 0x8b])))
-      throw new Error(
-        `the file is compressed with gzip; unpack it: gunzip < ${basename(path)} > package.tar`,
-      );
-    headers = await readTarHeaders(file);
-  } finally {
-    await file.close();
-  }
+  await using file = await open(path, "r");
+  const { buffer: magic } = await file.read(Buffer.alloc(2), 0, 2, 0);
+  if (magic.equals(Buffer.from([0x1f, 0x8b])))
+    throw new Error(`the file is compressed with gzip; unpack it: gunzip < ${basename(path)} > package.tar`);
+  const headers = await readTarHeaders(file);
   const [digest = "", ...members] = await known.of(path, "tar", () => hashTar(path, headers));
   const byPath = new Map(headers.map((header, at) => [normalizePath(header.path), at]));
   const stored = new Map<string, ContentLocation>();

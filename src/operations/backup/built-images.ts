@@ -3,7 +3,7 @@
  * Each server gets back only its own copy, because servers may belong to different organisations.
  */
 
-import { mkdtemp, rm } from "node:fs/promises";
+import { mkdtempDisposable } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { loadImages } from "../../actions/images/load.js";
@@ -66,8 +66,8 @@ export async function restoreBuiltImages(
     const build = saved.builds.find(({ spec }) => spec.name === service?.image)?.spec;
     if (!service || !server || !build) continue;
     logProgress(`${service.name}: loading its image`);
-    const directory = await mkdtemp(join(tmpdir(), "consortium-image-"));
-    const archive = join(directory, "image.tar");
+    await using directory = await mkdtempDisposable(join(tmpdir(), "consortium-image-"));
+    const archive = join(directory.path, "image.tar");
     try {
       await store.repository(repository).run(["dump", "--no-lock", id, "/0/image.tar", "--target", archive]);
       const image = { name: build.name, id: (await readArchive(archive)).id, archive };
@@ -75,8 +75,6 @@ export async function restoreBuiltImages(
       await loadImages(await connections.to(server), { server, images: [{ ...image, reference }] });
     } catch (error) {
       logWarning(`the image of ${service.name} must be built again: ${messageOf(error)}`);
-    } finally {
-      await rm(directory, { recursive: true, force: true });
     }
   }
 }

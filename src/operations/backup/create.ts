@@ -1,4 +1,4 @@
-import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { mkdtempDisposable, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { serversTimeMs } from "../../actions/clock.js";
@@ -210,51 +210,47 @@ async function createBackup(
   const latest = earlier.findLast((one) => one.network === network);
   // It only saves time, so an unreadable manifest prevents no backup.
   const previous = latest && (await readManifest(store, latest).catch(() => undefined));
-  const staging = await mkdtemp(join(tmpdir(), "consortium-backup-"));
-  try {
-    const project = await saveProject(stackRef, state, join(staging, "files"));
-    await store.repository(stackRepository).prepare();
-    const { addedBytes, ...saved } = await saveVolumes(
-      { ...source, previous },
-      planned,
-      snapshotOptions(about),
-    );
-    const secretsProvider = secretsProviderOf(state);
-    const manifest: Manifest = { format: 2, ...about, secretsProvider, ...project, ...saved };
-    const [missing] = await missingSnapshots(store, manifest);
-    if (missing) throw new Error(missing);
-    const later = await exportState(stackRef);
-    if (statusIn(later).revision?.result.serial !== statusIn(state).revision?.result.serial)
-      throw new Error(`the stack was updated during the backup; ${again}`);
-    // A revocation does not wait for the lease, so the saved ledgers may have it.
-    await writeFile(join(staging, "state.json"), JSON.stringify(withRevocationsOf([later], state)));
-    await writeFile(join(staging, "manifest.json"), JSON.stringify(manifest, null, 2));
-    const isComplete = omissionsOf(manifest).length === 0;
-    const tags = `bytes:${saved.snapshots.reduce((sum, one) => sum + one.bytes, 0)},${isComplete ? "complete" : "partial"}`;
-    requireLease();
-    await store
-      .repository(stackRepository)
-      .run(["backup", ...snapshotOptions(about), "--tag", tags, "--time", time, "."], { cwd: staging });
-    const records = openRecordStore(recordLocationOf(plan), connections);
-    if (isComplete) {
-      const writes = [
-        ...records
-          .replicas(latestBackup)
-          .map((replica) => replica.write({ timeMs: startedMs, keys: keysDigest(state) })),
-        ...(plan.monitoring ? [records.signal({ [signalName.backup]: startedMs })] : []),
-      ];
-      await Promise.all(
-        writes.map((one) =>
-          one.catch((error: unknown) =>
-            logWarning(`status may not know about this backup: ${messageOf(error)}`),
-          ),
+  await using staging = await mkdtempDisposable(join(tmpdir(), "consortium-backup-"));
+  const project = await saveProject(stackRef, state, join(staging.path, "files"));
+  await store.repository(stackRepository).prepare();
+  const { addedBytes, ...saved } = await saveVolumes(
+    { ...source, previous },
+    planned,
+    snapshotOptions(about),
+  );
+  const secretsProvider = secretsProviderOf(state);
+  const manifest: Manifest = { format: 2, ...about, secretsProvider, ...project, ...saved };
+  const [missing] = await missingSnapshots(store, manifest);
+  if (missing) throw new Error(missing);
+  const later = await exportState(stackRef);
+  if (statusIn(later).revision?.result.serial !== statusIn(state).revision?.result.serial)
+    throw new Error(`the stack was updated during the backup; ${again}`);
+  // A revocation does not wait for the lease, so the saved ledgers may have it.
+  await writeFile(join(staging.path, "state.json"), JSON.stringify(withRevocationsOf([later], state)));
+  await writeFile(join(staging.path, "manifest.json"), JSON.stringify(manifest, null, 2));
+  const isComplete = omissionsOf(manifest).length === 0;
+  const tags = `bytes:${saved.snapshots.reduce((sum, one) => sum + one.bytes, 0)},${isComplete ? "complete" : "partial"}`;
+  requireLease();
+  await store
+    .repository(stackRepository)
+    .run(["backup", ...snapshotOptions(about), "--tag", tags, "--time", time, "."], { cwd: staging.path });
+  const records = openRecordStore(recordLocationOf(plan), connections);
+  if (isComplete) {
+    const writes = [
+      ...records
+        .replicas(latestBackup)
+        .map((replica) => replica.write({ timeMs: startedMs, keys: keysDigest(state) })),
+      ...(plan.monitoring ? [records.signal({ [signalName.backup]: startedMs })] : []),
+    ];
+    await Promise.all(
+      writes.map((one) =>
+        one.catch((error: unknown) =>
+          logWarning(`status may not know about this backup: ${messageOf(error)}`),
         ),
-      );
-    }
-    return { ...manifest, addedBytes };
-  } finally {
-    await rm(staging, { recursive: true, force: true });
+      ),
+    );
   }
+  return { ...manifest, addedBytes };
 }
 
 /** Copies the project, and lists what a restore would refuse about it. No fault of the project prevents the backup. */

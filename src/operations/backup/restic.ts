@@ -2,7 +2,7 @@
 
 import { scryptSync } from "node:crypto";
 import { readFileSync } from "node:fs";
-import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { mkdtempDisposable, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, posix, resolve } from "node:path";
 import { z } from "zod";
@@ -100,15 +100,11 @@ export class Repository {
   }
 
   async #attempt(args: readonly string[], options: RunOptions): Promise<ProcessResult> {
-    const directory = await mkdtemp(join(tmpdir(), "consortium-restic-"));
-    try {
-      const { command, files, env } = this.invocation(directory);
-      for (const [name, content] of Object.entries(files))
-        await writeFile(join(directory, name), content, { mode: 0o600 });
-      return await tryRun([...command, ...args], { ...options, env });
-    } finally {
-      await rm(directory, { recursive: true });
-    }
+    await using directory = await mkdtempDisposable(join(tmpdir(), "consortium-restic-"));
+    const { command, files, env } = this.invocation(directory.path);
+    for (const [name, content] of Object.entries(files))
+      await writeFile(join(directory.path, name), content, { mode: 0o600 });
+    return await tryRun([...command, ...args], { ...options, env });
   }
 
   /** Runs restic on this machine, and returns its output. @throws UsageError */

@@ -83,9 +83,8 @@ export class ChannelRollout {
     earlier: readonly ActionResource[],
     isReplaced: Promise<boolean> | undefined,
   ): Promise<pulumi.Resource[]> {
-    const advanced = new Promise<pulumi.Resource[]>((resolve) =>
-      this.#advance.set(service.name, () => resolve([])),
-    );
+    const { promise: advanced, resolve } = Promise.withResolvers<pulumi.Resource[]>();
+    this.#advance.set(service.name, () => resolve([]));
     if (!this.#args.mode.isLive || !(await isReplaced))
       return Promise.race([advanced, this.#args.mode.failedAmong(earlier)]);
     if ((await this.#observe()).faulty?.includes(service.name)) return [];

@@ -153,9 +153,8 @@ class RolloutOrder {
 
   /** Returns the gate that must pass before this member is updated. */
   before(member: string): pulumi.Output<pulumi.Resource> {
-    const advanced = new Promise<pulumi.Resource>((resolve) => {
-      this.#advance.set(member, () => resolve(this.#ready));
-    });
+    const { promise: advanced, resolve } = Promise.withResolvers<pulumi.Resource>();
+    this.#advance.set(member, () => resolve(this.#ready));
     return this.#names.apply((names) =>
       Promise.race([advanced, this.#lastOf(names.slice(0, names.indexOf(member)))]),
     );

@@ -5,6 +5,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { Client, ClientChannel } from "ssh2";
 import { limits, noLimit, slowRemedy } from "../limits.js";
 import { lastLines } from "../process.js";
+import { withTimeout } from "../timeout.js";
 import { ChannelStream } from "./channel-stream.js";
 import { messageOf, SshError } from "./errors.js";
 import { loginCommand } from "./login-shell.js";
@@ -197,14 +198,10 @@ export class SshConnection {
     open: Open,
     seconds: number = limits.openSeconds,
   ): Promise<Duplex> {
-    let late = () => {};
-    const silence = new Promise<never>((_, reject) => {
-      late = () => reject(this.#timeoutError(`cannot open ${what}: no response within ${seconds} s`));
-    });
-    const timer = setTimeout(late, seconds * 1000);
+    const timedOut = () => this.#timeoutError(`cannot open ${what}: no response within ${seconds} s`);
     const opening = this.#openWith(open, (channel) => new ChannelStream(channel));
     try {
-      return await Promise.race([opening, silence]);
+      return await withTimeout(seconds, opening, timedOut);
     } catch (error) {
       opening.then((channel) => channel.destroy()).catch(() => {});
       if (error instanceof SshError) throw error;
@@ -216,8 +213,6 @@ export class SshConnection {
         prohibited ? "prohibited" : "channel",
         `${this.server}: cannot open ${what} (${messageOf(error)}); ${remedy}`,
       );
-    } finally {
-      clearTimeout(timer);
     }
   }
 

@@ -34,8 +34,6 @@ export class PortPlan {
   }
 
   #of(server: string): Set<number> {
-    const taken = this.#taken.get(server) ?? new Set<number>();
-    this.#taken.set(server, taken);
-    return taken;
+    return this.#taken.getOrInsert(server, new Set());
   }
 }

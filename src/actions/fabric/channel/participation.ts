@@ -1,6 +1,6 @@
 import type { Duplex } from "node:stream";
 import { z } from "zod";
-import { type HttpResponse, httpDelete, httpGet, httpPost } from "../../../runtime/exchange.js";
+import { type HttpResponse, http, httpGet, httpPost } from "../../../runtime/exchange.js";
 import type { Runtime } from "../../../runtime/runtime.js";
 import type { ChannelOrderer, DialledOrderer } from "../../../topology/fabric/state/specs.js";
 import { type TlsClient, tlsOver } from "../../tls-over.js";
@@ -99,7 +99,8 @@ export class Participation {
 
   /** Leaves a channel. The orderer deletes its ledger for that channel. */
   async leave(name: string): Promise<void> {
-    const response = await this.#query((socket) => httpDelete(socket, this.#orderer.name, `${base}/${name}`));
+    const request = { method: "DELETE", path: `${base}/${name}`, headers: { Host: this.#orderer.name } };
+    const response = await this.#query((socket) => http(socket, request));
     this.#expectStatus(response, [204, 404], `leave channel ${name}`);
   }
 
