@@ -13,7 +13,7 @@ export async function withRegistry<T>(
   { password, caCertificate }: RegistrySecrets,
   use: (client: RegistryClient, connection: Connection) => Promise<T>,
 ): Promise<T> {
-  const connection = await dial(server.ssh);
+  await using connection = await dial(server.ssh);
   const agent = new TunnelAgent({
     open: () => dialFrom(server, connection, server.address, port),
     address: server.address,
@@ -27,6 +27,5 @@ export async function withRegistry<T>(
     );
   } finally {
     agent.destroy();
-    await connection.close();
   }
 }

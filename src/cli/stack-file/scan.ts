@@ -59,15 +59,11 @@ export async function scanServers(
 }
 
 async function measure(target: SshTarget, dataRoot: string | undefined) {
-  const connection = await dial(target, { attempts: 2 });
-  try {
-    const stdin = `${hardwareFacts(dataRoot ? { dataRoot } : {})}echo complete\n`;
-    return hardwareIn(
-      (await connection.exec(factsShell, { stdin, timeoutSeconds: limits.dockerSeconds })).stdout,
-    );
-  } finally {
-    await connection.close();
-  }
+  await using connection = await dial(target, { attempts: 2 });
+  const stdin = `${hardwareFacts(dataRoot ? { dataRoot } : {})}echo complete\n`;
+  return hardwareIn(
+    (await connection.exec(factsShell, { stdin, timeoutSeconds: limits.dockerSeconds })).stdout,
+  );
 }
 
 const amount = z.int32().positive();

@@ -60,14 +60,10 @@ function serversOf({ containers, images, volumes, hosts }: Desired): string[] {
 
 /** Inspects a server with one script. */
 async function observeServer(desired: Desired, { name, ssh }: SshHost): Promise<ActualServer> {
-  const connection = await dial(ssh, interactiveDialPolicy);
-  try {
-    const { code, stdout, stderr } = await connection.exec(rootShell(ssh.user), {
-      stdin: probeScript(desired, name),
-    });
-    if (code !== 0) throw new Error(`exit status ${code}: ${stderr.trim().split("\n").slice(-3).join("; ")}`);
-    return parseProbe(stdout);
-  } finally {
-    await connection.close();
-  }
+  await using connection = await dial(ssh, interactiveDialPolicy);
+  const { code, stdout, stderr } = await connection.exec(rootShell(ssh.user), {
+    stdin: probeScript(desired, name),
+  });
+  if (code !== 0) throw new Error(`exit status ${code}: ${stderr.trim().split("\n").slice(-3).join("; ")}`);
+  return parseProbe(stdout);
 }

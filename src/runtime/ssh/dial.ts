@@ -20,7 +20,7 @@ export async function dial(
   stored: SshTarget,
   policy: DialPolicy = {},
   signal?: AbortSignal,
-): Promise<Connection> {
+): Promise<Connection & AsyncDisposable> {
   const scope = currentScope();
   const target = localLogin(stored);
   if (scope) return dialShared(scope.ssh, target, policy, [scope.signal, signal]);
@@ -32,7 +32,8 @@ export async function dial(
     await pool.close();
     throw error;
   }
-  return { ...pool.link(target, policy), close: () => pool.close() };
+  const close = () => pool.close();
+  return { ...pool.link(target, policy), close, [Symbol.asyncDispose]: close };
 }
 
 /** Returns a handle on a shared login. Closing it ends only its own commands and streams. */
@@ -41,7 +42,7 @@ async function dialShared(
   target: SshTarget,
   policy: DialPolicy,
   signals: readonly (AbortSignal | undefined)[],
-): Promise<Connection> {
+): Promise<Connection & AsyncDisposable> {
   const closed = new AbortController();
   setMaxListeners(0, closed.signal);
   for (const signal of signals)
@@ -61,6 +62,7 @@ async function dialShared(
     closed.signal.throwIfAborted();
     return stream;
   };
+  const close = async () => closed.abort();
   return {
     exec: (command, { signal, onStdout, onStderr, ...rest } = {}) =>
       link.exec(command, {
@@ -72,7 +74,8 @@ async function dialShared(
       }),
     connectTcp: (host, port) => link.connectTcp(host, port).then(owned),
     connectUnix: (path) => link.connectUnix(path).then(owned),
-    close: async () => closed.abort(),
+    close,
+    [Symbol.asyncDispose]: close,
   };
 }
 

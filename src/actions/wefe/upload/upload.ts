@@ -35,12 +35,8 @@ export const uploadFilesAction: Action<UploadFilesSpec, UploadFilesSecrets> = {
       throw new Error(
         `${spec.package.path} has changed since the preview: sha256 ${reading.files.digest}, expected ${spec.package.sha256}`,
       );
-    const connection = await dial(spec.server.ssh);
-    try {
-      return await uploadPackageFiles(connection, spec, reading.files, secrets);
-    } finally {
-      await connection.close();
-    }
+    await using connection = await dial(spec.server.ssh);
+    return await uploadPackageFiles(connection, spec, reading.files, secrets);
   },
 };
 
@@ -106,14 +102,10 @@ export const removeFiles: Action<
   Readonly<Record<string, string | undefined>>
 > = {
   async run(spec, _secrets, uploaded) {
-    const connection = await dial(spec.server.ssh);
-    try {
-      const command = removeCommand(spec, uploaded?.run);
-      const removed = await runAsRoot(connection, spec, command, "", "removing the uploaded files");
-      return removed.trim() === "kept" ? { kept: spec.root } : { removed: spec.root };
-    } finally {
-      await connection.close();
-    }
+    await using connection = await dial(spec.server.ssh);
+    const command = removeCommand(spec, uploaded?.run);
+    const removed = await runAsRoot(connection, spec, command, "", "removing the uploaded files");
+    return removed.trim() === "kept" ? { kept: spec.root } : { removed: spec.root };
   },
 };
 
