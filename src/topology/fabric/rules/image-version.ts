@@ -10,6 +10,10 @@ interface Expectation {
   readonly image: string;
   /** Last component of the repository name. */
   readonly repository: string;
+  /** Set if the expectation holds only for brokers with TLS. */
+  readonly needsTls?: true;
+  /** Set if 0.2.0 accepted the other versions, so that a stack may run one. */
+  readonly wasAccepted?: true;
   fits(version: readonly number[], fabric: FabricSettings["version"]): boolean;
   allowed(fabric: FabricSettings["version"]): string;
 }
@@ -23,16 +27,16 @@ const fabricImageExpectation = (image: string): Expectation => ({
   allowed: (fabric) => `a tag of Fabric ${fabric}, matching fabric.version`,
 });
 
+const swapped = (image: string, repository: string): Expectation => ({
+  image,
+  repository,
+  wasAccepted: true,
+  fits: () => false,
+  allowed: () => `an image of ${image}`,
+});
+
 /** Hyperledger's last Kafka and ZooKeeper images are tagged 0.4.x. */
 const isNotHyperledgerBaseImage = ([major, minor]: readonly number[]) => major !== 0 || minor !== 4;
-
-const kafkaWithTls: Expectation = {
-  image: "fabric-kafka",
-  repository: "fabric-kafka",
-  fits: isNotHyperledgerBaseImage,
-  allowed: () =>
-    `${defaultImages["fabric-kafka"]}; Hyperledger's image is Kafka 1.0, and TLS needs 2.7 or later`,
-};
 
 const expectations: readonly Expectation[] = [
   fabricImageExpectation("fabric-orderer"),
@@ -65,68 +69,59 @@ const expectations: readonly Expectation[] = [
     fits: ([major = 0]) => major === 3,
     allowed: () => "CouchDB 3, with which Fabric 2.2 and later are tested",
   },
-];
-
-/** Further repositories, whose incompatible versions 0.2.0 has accepted. */
-const laterExpectations: readonly Expectation[] = [
+  {
+    image: "fabric-kafka",
+    repository: "fabric-kafka",
+    needsTls: true,
+    fits: isNotHyperledgerBaseImage,
+    allowed: () =>
+      `${defaultImages["fabric-kafka"]}; Hyperledger's image is Kafka 1.0, and TLS needs 2.7 or later`,
+  },
+  {
+    image: "fabric-kafka",
+    repository: "kafka",
+    needsTls: true,
+    wasAccepted: true,
+    fits: ([major = 0, minor = 7]) => major > 2 || (major === 2 && minor >= 7),
+    allowed: () => "Kafka 2.7 or later, which TLS needs",
+  },
   {
     image: "couchdb",
     repository: "fabric-couchdb",
+    wasAccepted: true,
     fits: isNotHyperledgerBaseImage,
     allowed: () => `${defaultImages.couchdb}; Hyperledger's image is CouchDB 2`,
   },
   {
     image: "fabric-zookeeper",
     repository: "zookeeper",
+    wasAccepted: true,
     fits: ([major = 0, minor = 5]) => major > 3 || minor >= 5,
     allowed: () => "ZooKeeper 3.5 or later; 3.4 cannot read the generated configuration",
   },
-  ...[
-    { image: "fabric-peer", repository: "fabric-orderer" },
-    { image: "fabric-orderer", repository: "fabric-peer" },
-  ].map((swapped) => ({ ...swapped, fits: () => false, allowed: () => `an image of ${swapped.image}` })),
+  swapped("fabric-peer", "fabric-orderer"),
+  swapped("fabric-orderer", "fabric-peer"),
 ];
 
-const laterWithTls: Expectation = {
-  image: "fabric-kafka",
-  repository: "kafka",
-  fits: ([major = 0, minor = 7]) => major > 2 || (major === 2 && minor >= 7),
-  allowed: () => "Kafka 2.7 or later, which TLS needs",
-};
-
-/** How much of a tag is read, and what is known about it. */
-interface Reading {
-  /** Its first group is the version. */
-  readonly version: RegExp;
-  readonly always: readonly Expectation[];
-  readonly withTls: readonly Expectation[];
-  /** Checks whether a stack file without `tls` counts as one with TLS. */
-  assumesTls(stack: FabricStack): boolean;
-}
-
-const plain: Reading = {
-  version: /^v?(\d+(?:\.\d+){1,2})/,
-  always: expectations,
-  withTls: [kafkaWithTls],
-  // A trial network may be deployed without TLS, and an error would block its commands.
-  assumesTls: ({ tier }) => tier !== "trial",
-};
-
+const plainVersion = /^v?(\d+(?:\.\d+){1,2})/;
 /** Also reads a major version alone, and skips an architecture, or the Scala version of a Kafka image. */
-const thorough: Reading = {
-  version: /^(?:(?:amd64|arm64|s390x|ppc64le|x86_64|2\.1[1-3])-)?v?(\d{1,2}(?:\.\d+){0,2})(?![\da-z]|-\d\d-)/,
-  always: [...expectations, ...laterExpectations],
-  withTls: [kafkaWithTls, laterWithTls],
-  assumesTls: () => true,
-};
+const anyVersion =
+  /^(?:(?:amd64|arm64|s390x|ppc64le|x86_64|2\.1[1-3])-)?v?(\d{1,2}(?:\.\d+){0,2})(?![\da-z]|-\d\d-)/;
 
-function mismatches(stack: FabricStack, { version, always, withTls, assumesTls }: Reading) {
-  const { images, fabric } = stack;
-  const tls = usesBrokers(fabric.ordering) && (fabric.ordering.tls ?? assumesTls(stack));
-  return [...always, ...(tls ? withTls : [])].flatMap(({ image, repository, fits, allowed }) => {
-    const [, name, tag] = /(?:^|\/)([^/:@]+):([^@/]+)(?:@|$)/.exec(images.references[image] ?? "") ?? [];
-    const digits = version.exec(tag ?? "")?.[1]?.split(".") ?? [];
-    if (name !== repository || digits.length === 0 || fits(digits.map(Number), fabric.version)) return [];
+/** Returns the incompatible images. One that a stack may already run is a warning, because an error would block its commands. */
+function mismatches({ images, fabric, tier }: FabricStack, severity: "error" | "warning") {
+  const tls = usesBrokers(fabric.ordering) && fabric.ordering.tls;
+  return expectations.flatMap(({ image, repository, needsTls, wasAccepted, fits, allowed }) => {
+    const [, name, tag = ""] = /(?:^|\/)([^/:@]+):([^@/]+)(?:@|$)/.exec(images.references[image] ?? "") ?? [];
+    if (name !== repository || (needsTls && tls === false)) return [];
+    const misfits = (pattern: RegExp) => {
+      const version = pattern.exec(tag)?.[1]?.split(".").map(Number);
+      return version !== undefined && !fits(version, fabric.version);
+    };
+    // A trial network may be deployed without TLS.
+    const mayBeDeployed = wasAccepted || (needsTls && tls === undefined && tier === "trial");
+    const isError = !mayBeDeployed && misfits(plainVersion);
+    if (severity === "error" ? !isError : isError || !misfits(anyVersion)) return [];
     return {
       image,
       message: "incompatible image version",
@@ -144,7 +139,9 @@ export const imageVersion: Rule<FabricStack> = {
   holds: "the version in an image tag must be compatible with the network",
   source: "Fabric release notes (its tested CouchDB versions); Kafka 4.0 compatibility notes",
   check: (stack, at) =>
-    mismatches(stack, plain).map(({ image, ...violation }) => at(["images", "references", image], violation)),
+    mismatches(stack, "error").map(({ image, ...violation }) =>
+      at(["images", "references", image], violation),
+    ),
 };
 
 /** The same for tags that a running stack may already have. */
@@ -155,10 +152,8 @@ export const imageTag: Rule<FabricStack> = {
   holds:
     "a tag such as `amd64-1.4.4` or `2`, or of a related repository, must be compatible too. An update refuses such an image unless it is deployed already",
   source: imageVersion.source,
-  check(stack, at) {
-    const refused = mismatches(stack, plain).map(({ image }) => image);
-    return mismatches(stack, thorough)
-      .filter(({ image }) => !refused.includes(image))
-      .map(({ image, ...violation }) => at(["images", "references", image], violation));
-  },
+  check: (stack, at) =>
+    mismatches(stack, "warning").map(({ image, ...violation }) =>
+      at(["images", "references", image], violation),
+    ),
 };
