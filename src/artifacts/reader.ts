@@ -11,7 +11,7 @@ export interface ReadPackages {
 /** Reader for the vendor's package of one network type. */
 export interface PackageReader {
   /** Returns the configured package path, or undefined if there is none. */
-  path(settings: LoadedSettings): string | undefined;
+  path?(settings: LoadedSettings): string | undefined;
   /**
    * Reads the package. Returns undefined if none is configured.
    * @param directory the project directory, to which the package path is relative

@@ -9,10 +9,6 @@ export class Gates {
     this.#gates.set(name, gate);
   }
 
-  has(name: string): boolean {
-    return this.#gates.has(name);
-  }
-
   /** Returns the gates that must pass before these services start. @throws Error if a gate was not created yet */
   before(...services: readonly PlannedService[]): pulumi.Resource[] {
     return [...new Set(services.flatMap(({ after = [] }) => after))].map((name) => this.of(name));

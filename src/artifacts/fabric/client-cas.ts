@@ -24,7 +24,6 @@ const expected = {
 
 /** Reads the organisations' client CAs and intermediate CAs. An MSP that Fabric cannot set up would lock the organisation out. */
 export const clientCaFiles: PackageReader = {
-  path: () => undefined,
   async read({ fabric }, directory) {
     const files = new CaFiles(directory);
     const clientCas: Record<string, ClientCas> = {};

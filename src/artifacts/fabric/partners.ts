@@ -10,7 +10,6 @@ import type { PackageReader } from "../reader.js";
 
 /** Reads the bundles and invitations of other owners. */
 export const partnerFiles: PackageReader = {
-  path: () => undefined,
   async read({ fabric }, directory) {
     const invited = sortedEntries(fabric?.channels ?? {}).filter(([, one]) => one.invitation !== undefined);
     if (!fabric || Object.keys(fabric.partners).length + invited.length === 0) return undefined;

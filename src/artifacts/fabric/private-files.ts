@@ -78,7 +78,6 @@ async function privateFilesIn(project: string, context: BuildContext, { detected
 }
 
 export const privateSourceFiles: PackageReader = {
-  path: () => undefined,
   async read({ fabric }, directory, depth, { imageIds = {} }) {
     const privateFiles: Record<string, PrivateFile[]> = {};
     for (const { settings, ...chaincode } of fabric ? definitionsIn(fabric) : []) {

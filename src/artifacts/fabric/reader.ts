@@ -14,7 +14,6 @@ type Problem = Violation & { readonly keys: readonly string[] };
 
 /** Checks the source directories of chaincodes, and reads their CouchDB indexes. */
 export const chaincodeSources: PackageReader = {
-  path: () => undefined,
   async read({ fabric }, directory, depth, { imageIds = {} }) {
     const chaincodeIndexes: Record<string, IndexFile[]> = {};
     const findings: Finding[] = [];

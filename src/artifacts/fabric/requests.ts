@@ -8,7 +8,6 @@ import type { PackageReader } from "../reader.js";
 
 /** Reads the public keys of the users' certificate signing requests. */
 export const signingRequests: PackageReader = {
-  path: () => undefined,
   async read({ fabric }, directory) {
     const requestedKeys: Record<string, string> = {};
     const findings: Finding[] = [];

@@ -8,7 +8,6 @@ import type { PackageReader } from "../reader.js";
 
 /** Reads the requests of a chain's partners, or the stack's invitation. */
 export const fiscoExchangedFiles: PackageReader = {
-  path: () => undefined,
   async read({ fisco }, directory) {
     if (!fisco) return undefined;
     const findings: Finding[] = [];

@@ -81,7 +81,7 @@ export async function planReport(
   };
 
   const absent = readers
-    .flatMap((one) => (loaded.settings && one.path(loaded.settings)) ?? [])
+    .flatMap((one) => (loaded.settings && one.path?.(loaded.settings)) ?? [])
     .find((path) => !existsSync(resolve(directory, path)));
   if (absent !== undefined) {
     findings.push(...file.refusals);

@@ -18,7 +18,6 @@ import { isFabric3 } from "./versions.js";
 export interface PeerMember extends PlannedService {
   readonly organization: string;
   readonly grpcPort: number;
-  readonly operationsPort: number;
   /** The host of its chaincodes. It is unique per peer, so all peers can use the same chaincode ports. */
   readonly chaincodeHost: string;
 }
@@ -203,7 +202,6 @@ export function planPeer(
     stopSeconds: 30,
     organization: peer.organization,
     grpcPort: peer.grpc,
-    operationsPort: peer.operations,
     chaincodeHost: peer.chaincodeHost,
   };
 }

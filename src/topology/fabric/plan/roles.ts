@@ -74,7 +74,6 @@ export const fabricRoles: Readonly<Record<string, RoleTraits>> = {
     backup: "each member",
     // Installed chaincodes are elsewhere. They hold the address of the peer's own chaincode servers.
     seed: { data: "ledgersData", ledgers: "ledgersData/chains/chains" },
-    showsOwner: true,
     callers: { grpc: ["peer", "clients"] },
     hostOnly: ["chaincode", "operations"],
     health: { port: "operations", path: "/healthz" },

@@ -66,8 +66,6 @@ export interface RoleTraits {
   readonly backup?: BackupMethod;
   /** Set if the role's images come from a vendor package by default. The user's registry may provide them instead. */
   readonly packaged?: true;
-  /** Set if the diagram shows each service's owner, because the role has several owners. */
-  readonly showsOwner?: true;
   /** Files that the service rewrites at startup. Changes to them are not drift. */
   readonly rewrites?: readonly string[];
 

@@ -18,7 +18,6 @@ export const ordererQuorum = "orderers";
 /** One orderer as planned. */
 export interface OrdererMember extends PlannedService {
   readonly grpcPort: number;
-  readonly operationsPort: number;
 }
 
 const directory = "/etc/hyperledger/orderer";
@@ -108,7 +107,6 @@ function planOrderer(
     limits: limitsOf(context, "orderer"),
     stopSeconds: 30,
     grpcPort: grpc,
-    operationsPort: operations,
   };
 }
 
