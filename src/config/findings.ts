@@ -102,12 +102,14 @@ export function renderFindingsAsJson(findings: readonly Finding[]): string {
   );
 }
 
+/** Returns `1 error` or `2 errors`. */
+export const counted = (count: number, noun: string) => `${count} ${noun}${count === 1 ? "" : "s"}`;
+
 /** Returns a summary such as `2 errors, 1 warning`. */
 export function countFindings(findings: readonly Finding[]): string {
   const errors = findings.filter(({ severity }) => severity === "error").length;
   const warnings = findings.length - errors;
-  const plural = (count: number, word: string) => `${count} ${word}${count === 1 ? "" : "s"}`;
-  return `${plural(errors, "error")}, ${plural(warnings, "warning")}`;
+  return `${counted(errors, "error")}, ${counted(warnings, "warning")}`;
 }
 
 /** Returns `did you mean "memory"?` if exactly one known word is closest. */

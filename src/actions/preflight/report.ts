@@ -1,3 +1,4 @@
+import { counted } from "../../config/findings.js";
 import type { CheckName } from "./catalogue.js";
 
 /** The result of a check. One that needs Docker Engine is `not checked` until the stack has prepared the server. */
@@ -78,8 +79,7 @@ export function openReports(reports: readonly PreflightReport[]): PreflightRepor
 export function countReports(reports: readonly PreflightReport[]): string {
   const count = (verdict: Verdict) =>
     reports.flatMap(({ rows }) => rows).filter((row) => row.verdict === verdict).length;
-  const plural = (many: number, word: string) => `${many} ${word}${many === 1 ? "" : "s"}`;
-  return `${plural(reports.length, "server")}: ${count("pass")} passed, ${plural(count("warn"), "warning")}, ${count("fail")} failed${count("not checked") > 0 ? `, ${count("not checked")} not checked` : ""}`;
+  return `${counted(reports.length, "server")}: ${count("pass")} passed, ${counted(count("warn"), "warning")}, ${count("fail")} failed${count("not checked") > 0 ? `, ${count("not checked")} not checked` : ""}`;
 }
 
 /** The columns of the table. */

@@ -1,3 +1,4 @@
+import { counted } from "../../config/findings.js";
 import type { StackReport } from "../../operations/inspect/unfinished.js";
 import { sizeText } from "../../operations/text/size.js";
 import { type Cell, type Paint, plain, table } from "../../operations/text/table.js";
@@ -136,8 +137,4 @@ function verdict(
   return healthy
     ? paint("good", `${stack} is healthy: ${counted(rows.length, "service")}${output}`)
     : paint("bad", `${stack} is unhealthy: ${counted(bad, "finding")}${output}`);
-}
-
-function counted(count: number, what: string): string {
-  return `${count} ${what}${count === 1 ? "" : "s"}`;
 }

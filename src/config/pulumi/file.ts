@@ -13,10 +13,6 @@ export type PulumiFile =
       readonly findings: readonly Finding[];
     };
 
-export function isMap(value: unknown): value is Record<string, unknown> {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
-}
-
 /** Reads a file in the format of its extension. @param shown the file name to use in findings */
 export function readPulumiFile(path: string, shown: string): PulumiFile {
   const read = readText(path, shown);

@@ -1,8 +1,8 @@
 /** Configuration keys as Pulumi parses them (sdk/go/common/resource/config/key.go), and those that nothing reads. */
 import { closest } from "../errors/closest.js";
 import { type Finding, formatPath, type Path, suggestion } from "../findings.js";
+import { isMap } from "../is-map.js";
 import { stackSchema } from "../schema.js";
-import { isMap } from "./file.js";
 import type { PulumiProject } from "./project.js";
 
 export const namespace = "consortium";

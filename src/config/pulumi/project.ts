@@ -2,7 +2,8 @@
 import { readFileSync, statSync } from "node:fs";
 import { dirname, extname, join, resolve } from "node:path";
 import { parse } from "yaml";
-import { isMap, type PulumiFile, readPulumiFile } from "./file.js";
+import { isMap } from "../is-map.js";
+import { type PulumiFile, readPulumiFile } from "./file.js";
 
 /** The package export that deploys a stack file. */
 export const programExport = "consortium/program";

@@ -3,9 +3,9 @@ import { basename } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { safeParse } from "zod";
 import { type Finding, formatPath, type Path } from "../findings.js";
+import { isMap } from "../is-map.js";
 import { stackSchema } from "../schema.js";
 import { schemaAt } from "../schema-walk.js";
-import { isMap } from "./file.js";
 import { foreignFindings, namespace, namespaceFindings, settingOf, strayFindings } from "./keys.js";
 import type { PulumiProject } from "./project.js";
 

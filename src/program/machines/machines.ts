@@ -45,7 +45,7 @@ export class Machines {
   readonly #guard: MachineGuard;
   readonly #machines: Readonly<Record<string, Machine>>;
   readonly #actions = new Map<string, ActionResource>();
-  #release = () => {};
+  readonly #released = Promise.withResolvers<void>();
 
   /**
    * @param stack planned with the machines in the state
@@ -56,9 +56,7 @@ export class Machines {
     const clients = Object.assign({}, ...networkTypes.map((type) => type.quorumClients?.(operations)));
     this.#stack = stack;
     this.#opts = opts;
-    const released = new Promise<void>((resolve) => {
-      this.#release = resolve;
-    });
+    const released = this.#released.promise;
     this.#guard = new MachineGuard(stack, released, {
       clients,
       addressesOf: (name) => this.#addressesOf(name),
@@ -89,7 +87,7 @@ export class Machines {
    * @throws ConfigurationError if a machine was replaced, or the network cannot have its address; pulumi.RunError
    */
   async boot(): Promise<KnownMachines | undefined> {
-    this.#release();
+    this.#released.resolve();
     const { source, previous } = this.#stack;
     const booted = await this.#waitForAll();
     const planned = withMachines(source.raw, knownMachines(previous));

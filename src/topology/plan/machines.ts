@@ -1,6 +1,7 @@
 /** Servers whose machines the user's program creates. The stack file lists them without a host key. */
 
 import type { Finding } from "../../config/findings.js";
+import { isMap } from "../../config/is-map.js";
 import { unknownAddress } from "../../protocols/formats/ipv4.js";
 import { pendingHostKey } from "../../runtime/ssh/host-key.js";
 import type { MachineAddresses } from "../../state/machines.js";
@@ -20,9 +21,6 @@ export interface MachineFacts extends MachineAddresses {
 
 /** By server. */
 export type KnownMachines = Readonly<Record<string, MachineFacts>>;
-
-const isMap = (value: unknown): value is Raw =>
-  typeof value === "object" && value !== null && !Array.isArray(value);
 
 /** Returns the servers of a stack file that need a machine from the program. */
 export function serversWithoutMachine({ servers }: Raw): string[] {

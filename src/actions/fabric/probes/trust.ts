@@ -8,6 +8,7 @@ import { connect } from "node:http2";
 import type { Duplex } from "node:stream";
 import { connect as connectTls } from "node:tls";
 import { fingerprintOf } from "../../../protocols/formats/certificate-summary.js";
+import { Cursor } from "../../../protocols/formats/cursor.js";
 import { limits } from "../../../runtime/limits.js";
 import type { ObservedTrust } from "../../../topology/plan/monitoring/trust.js";
 import { trustId } from "../../../topology/plan/monitoring/trust.js";
@@ -36,15 +37,11 @@ export async function queryTrust(socket: Duplex, request: Uint8Array): Promise<O
 /** Returns the length-delimited fields with this number. The messages that are read have no other kind. */
 function fieldsOf(message: Buffer, number: number): Buffer[] {
   const found: Buffer[] = [];
-  for (let offset = 0; offset < message.length;) {
-    const tag = message[offset++];
-    let length = 0;
-    for (let weight = 1, byte = 128; byte >= 128; weight *= 128) {
-      byte = message[offset++] ?? 0;
-      length += (byte & 127) * weight;
-    }
-    if (tag === number * 8 + 2) found.push(message.subarray(offset, offset + length));
-    offset += length;
+  const cursor = new Cursor(message, 0);
+  while (cursor.offset < message.length) {
+    const tag = cursor.varint();
+    const field = cursor.field();
+    if (tag === number * 8 + 2) found.push(field);
   }
   return found;
 }

@@ -14,7 +14,10 @@ export function readAttachment(
     return mode === "bridge" ? { kind: "bridge", network: "bridge", aliases: [] } : { kind: mode };
   }
   if (networks === undefined) return { kind: "bridge", network: "default", aliases: [] };
-  const named = networks.value.kind === "map" ? networks.entries() : networks.items().map(nameOf);
+  const named =
+    networks.value.kind === "map"
+      ? networks.entries()
+      : networks.items().map((item) => [item.text() ?? "", undefined] as const);
   const [first, second] = named;
   if (first === undefined) return { kind: "bridge", network: "default", aliases: [] };
   if (second !== undefined)
@@ -25,10 +28,6 @@ export function readAttachment(
   const [network, cursor] = first;
   const settings = cursor?.mappedKeys("services.NAME.networks.NAME");
   return { kind: "bridge", network, aliases: settings?.aliases?.texts() ?? [] };
-}
-
-function nameOf(item: Cursor): [string, Cursor | undefined] {
-  return [item.text() ?? "", undefined];
 }
 
 /** Reads the networks that a compose file defines. */

@@ -1,15 +1,11 @@
 import { dirname, isAbsolute, join, relative, resolve } from "node:path";
+import type { Finding } from "../../findings.js";
 import { exists, readText } from "../../project-files.js";
 import { ancestors, listSourceFiles } from "../../source-files.js";
 import type { BuildUnit, Toolchain } from "./types.js";
 
 /** Why a source cannot be built, or cannot run as a service. */
-export interface SourceProblem {
-  readonly message: string;
-  readonly found: string;
-  readonly allowed: string;
-  readonly remedy: string;
-}
+export type SourceProblem = Required<Pick<Finding, "message" | "found" | "allowed" | "remedy">>;
 
 export class SourceError extends Error {
   readonly problem: SourceProblem;

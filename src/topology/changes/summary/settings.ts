@@ -2,14 +2,12 @@ import { isDeepStrictEqual } from "node:util";
 import { safeParse } from "zod";
 import { secretPlaceholder } from "../../../config/errors/redact.js";
 import { formatPath, type Path } from "../../../config/findings.js";
+import { isMap } from "../../../config/is-map.js";
 import type { LoadedSettings } from "../../../config/load.js";
 import { stackSchema } from "../../../config/schema.js";
 import { defaultOf, schemaAt } from "../../../config/schema-walk.js";
 import { withoutSecrets } from "../../../config/secrets.js";
 import { sha256 } from "../../../protocols/formats/sha256.js";
-
-const isMap = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === "object" && value !== null && !Array.isArray(value);
 
 /** Settings that are never shown, even if the stack file has them in plain text. */
 export const credential =

@@ -159,12 +159,7 @@ export const packageRules = [
 export type PackageRule = (typeof packageRules)[number]["id"];
 
 /** The content of a finding, without its path and rule. */
-export interface PackageProblem {
-  readonly message: string;
-  readonly found?: string;
-  readonly allowed?: string;
-  readonly remedy: string;
-}
+export type PackageProblem = Pick<Finding, "message" | "found" | "allowed" | "remedy">;
 
 /** Creates a finding for the whole package, or for one of its settings in the stack file. */
 export function packageFinding(rule: PackageRule, problem: PackageProblem, path = "wefe.package"): Finding {
