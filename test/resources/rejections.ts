@@ -9,6 +9,7 @@ export function collectRejections(): () => string[] {
   const collect = (reason: unknown) => reasons.push(reason);
   const before = process.listeners("unhandledRejection");
   beforeEach(() => {
+    reasons.length = 0;
     process.removeAllListeners("unhandledRejection");
     process.on("unhandledRejection", collect);
   });

@@ -6,6 +6,9 @@ import { afterAll, vi } from "vitest";
 
 const { prepareStackTrace, stackTraceLimit } = Error;
 
+// A file that fails to load runs no hook. Its helpers would stay loaded, and so not register their mocks for the next file.
+vi.resetModules();
+
 afterAll(() => {
   vi.resetModules();
   // A program that is refused never returns from `underMocks`, which changes them.
