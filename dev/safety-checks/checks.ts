@@ -30,19 +30,21 @@ export const nameOf = ({ file, call, nth }: Check) => `${file}: ${call}${nth ? `
 
 const withoutSpace = (text: string) => text.replace(/\s/g, "");
 
-/** Returns each check's call or condition, and what replaces it. @throws Error unless it is found exactly once */
+/** Returns each check's call, condition or property, and what replaces it. @throws Error unless it is found exactly once */
 export function locate(source: string, checks: readonly Check[]) {
   const file = ts.createSourceFile("source.ts", source, ts.ScriptTarget.Latest);
   const nodes: (ts.CallExpression | ts.IfStatement)[] = [];
+  const properties: ts.Node[] = [];
   const visit = (node: ts.Node): void => {
     if (ts.isCallExpression(node) || ts.isIfStatement(node)) nodes.push(node);
+    if (ts.isPropertyAccessExpression(node)) properties.push(node);
     ts.forEachChild(node, visit);
   };
   visit(file);
   return checks.map((check) => {
-    const matching = nodes.filter((node) =>
-      withoutSpace(node.getText(file)).startsWith(withoutSpace(check.call)),
-    );
+    const matching = check.call.includes("(")
+      ? nodes.filter((node) => withoutSpace(node.getText(file)).startsWith(withoutSpace(check.call)))
+      : properties.filter((node) => node.getText(file) === check.call);
     // `check().catch(…)` starts with the same text as `check()`, and is visited first.
     const found = [...new Map(matching.map((node) => [node.getStart(file), node])).values()];
     const node = check.nth || found.length === 1 ? found[(check.nth ?? 1) - 1] : undefined;

@@ -1,7 +1,7 @@
 # The safety checks of each file: calls and conditions that refuse or wait, to protect data, keys or availability.
 # `npm run safety-checks` deletes each one, and verifies that its test fails.
 #
-#   call     The beginning of a call or an `if` statement. White space is ignored.
+#   call     The beginning of a call or an `if` statement, or a whole property that holds hooks. White space is ignored.
 #   nth      Which one, if several begin like this.
 #   instead  What a deleted call returns. Default: a resolved promise. A deleted condition is false.
 #   test     The test file.
@@ -132,6 +132,9 @@ src/operations/power/hibernation.ts:
     instead: '[]'
     test: test/operations/unsafe.test.ts
     title: wake is refused if a member has lost
+  - call: if (!entry)
+    test: test/operations/hibernation.test.ts
+    title: a ledger is lower
 
 src/operations/power/power.ts:
   - call: operationsOf(context.plan).requireDurableVolumes(
@@ -323,11 +326,17 @@ src/operations/backup/rehearse.ts:
     instead: '[]'
     test: test/operations/rehearse.test.ts
     title: a disk without a reserve
+  - call: if (report.problems.length
+    test: test/operations/rehearse.test.ts
+    title: a failed rehearsal names
 
 src/operations/backup/restic.ts:
   - call: requireRestic(
     test: test/operations/backup.test.ts
     title: restic is Debian
+  - call: if (found !== "")
+    test: test/operations/restore.test.ts
+    title: data appears in a volume
 
 src/operations/backup/restore.ts:
   - call: networkRefusals(restore, undefined)
@@ -465,6 +474,9 @@ src/operations/backup/restore-rollback.ts:
     instead: '[]'
     test: test/operations/unsafe.test.ts
     title: abandon is refused if a chaincode
+  - call: if (!existsSync(
+    test: test/operations/unsafe.test.ts
+    title: the previous state is on another machine
 
 src/operations/backup/restore-service.ts:
   - call: requireBlocks(
@@ -514,6 +526,19 @@ src/operations/backup/restore-service.ts:
     instead: '[]'
     test: test/operations/restore.test.ts
     title: its volume has data
+  - call: if (networkOf(current)
+    test: test/operations/restore.test.ts
+    title: one service > changes nothing if the stack has no state
+  - call: restoredWith(
+    instead: '[service]'
+    test: test/operations/restore.test.ts
+    title: never gives a Raft orderer an older log
+  - call: if (!seed)
+    test: test/operations/unsafe.test.ts
+    title: no node of a chain is seeded
+  - call: if (!snapshot)
+    test: test/operations/ledgers.test.ts
+    title: not seeded if .?private data
 
 src/operations/backup/restore-state.ts:
   - call: if (networkOf(current)
@@ -728,6 +753,9 @@ src/operations/fabric/delete-channel.ts:
     instead: '{ warnings: [], refused: [] }'
     test: test/operations/unsafe.test.ts
     title: delete is refused if a node would not start
+  - call: if (!channelPattern
+    test: test/operations/ledgers.test.ts
+    title: is not a channel name
 
 src/operations/fabric/unjoin.ts:
   - call: if (!hasFabric(plan)
@@ -758,6 +786,12 @@ src/operations/fabric/recovery/assess.ts:
     instead: '[]'
     test: src/operations/fabric/recovery/recovery.test.ts
     title: a peer ahead
+  - call: if (!hasRaftLog(
+    test: src/operations/fabric/recovery/recovery.test.ts
+    title: a channel on BFT
+  - call: if (!Object.entries(endpoints)
+    test: src/operations/fabric/recovery/recovery.test.ts
+    title: could still vote
 
 src/operations/fabric/recovery/run.ts:
   - call: partnerHeightRefusals(
@@ -792,6 +826,12 @@ src/operations/fabric/recovery/run.ts:
   - call: if (refused.length
     test: test/operations/unsafe.test.ts
     title: a peer gets ahead
+  - call: if (!quorum ||
+    test: test/operations/unsafe.test.ts
+    title: recover quorum is refused on Kafka
+  - call: requireOneOf("--from"
+    test: test/operations/unsafe.test.ts
+    title: the survivor is no orderer
 
 src/operations/fabric/migration/migrate.ts:
   - call: readDeployedState(
@@ -838,6 +878,11 @@ src/operations/fabric/migration/channels.ts:
     test: test/operations/unsafe-migration.test.ts
     title: do not enter maintenance mode
 
+src/operations/fabric/migration/consenters.ts:
+  - call: if (commonName(
+    test: src/operations/fabric/migration/consenters.test.ts
+    title: a certificate with another name
+
 src/operations/inspect/labelled.ts:
   - call: refuseErrors(
     nth: 1
@@ -861,6 +906,11 @@ src/operations/kubernetes/operations.ts:
     test: src/operations/kubernetes/helper-pods.test.ts
     title: fails with its log
 
+src/operations/kubernetes/backup.ts:
+  - call: if (pass === "restore" &&
+    test: src/operations/kubernetes/operations.test.ts
+    title: while a StatefulSet could use it
+
 src/operations/fabric/start-guard.ts:
   - call: this.#requirePublished(
     test: test/operations/unsafe.test.ts
@@ -881,6 +931,9 @@ src/operations/fabric/start-guard.ts:
     title: starts nothing while .?no node runs
   - call: this.#publish(
     nth: 2
+    test: test/operations/unsafe.test.ts
+    title: stops the orderers again
+  - call: if (report.failures.length
     test: test/operations/unsafe.test.ts
     title: stops the orderers again
 
@@ -956,6 +1009,20 @@ src/program/update.ts:
   - call: network.beforePreflight?.(
     test: test/resources/state-database.test.ts
     title: ledger is read before
+  - call: refusePrematureCertificates(
+    test: test/resources/unsafe-nodes.test.ts
+    title: a certificate is not valid yet
+  - call: network.afterGenesisCheck?.(
+    instead: undefined
+    test: test/resources/genesis-settings-rejected.test.ts
+    title: rejected before any server
+  - call: outputsOfMachinesOnly(
+    instead: '{}'
+    test: test/resources/unsafe-machines.test.ts
+    title: it would end after the machines
+  - call: checksOfDestroy(
+    test: test/resources/unsafe.test.ts
+    title: does not replace destroy-check
 
 src/program/stack.ts:
   - call: updateRefusals(
@@ -972,6 +1039,10 @@ src/program/checks.ts:
     instead: '[]'
     test: test/resources/unsafe.test.ts
     title: would delete a machine
+  - call: genesisRefusals(
+    instead: '[]'
+    test: test/resources/unsafe-machines.test.ts
+    title: a genesis setting has changed
 
 src/actions/revision.ts:
   - call: refuseForgotten(
@@ -1003,6 +1074,16 @@ src/program/teardown.ts:
     instead: '{}'
     test: test/resources/unsafe.test.ts
     title: does not replace destroy-check
+  - call: dataCheck(
+    test: test/resources/unsafe.test.ts
+    title: refused destroy with records-check
+  - call: partnerCheck(
+    test: test/resources/unsafe-nodes.test.ts
+    title: does not replace partner-check
+  - call: refuseReplacement(partnerCheckName
+    instead: '{}'
+    test: test/resources/unsafe-nodes.test.ts
+    title: does not replace partner-check
 
 components/docker/target.ts:
   - call: refuseReplacement(
@@ -1012,17 +1093,69 @@ components/docker/target.ts:
   - call: checkEngine(
     test: test/resources/unsafe.test.ts
     title: finishes engine-preflight
+  - call: dataCheck(
+    test: test/resources/unsafe.test.ts
+    title: refused destroy with data-check
+  - call: stopMemberHooks(
+    instead: '{}'
+    test: test/resources/unsafe-nodes.test.ts
+    title: finishes stop-member
+  - call: guard.memberHooks
+    instead: '{}'
+    test: test/resources/unsafe-nodes.test.ts
+    title: lost containers > finishes gate:Ready orderers
+  - call: this.#beforeBridge(
+    instead: '[this.end]'
+    test: test/resources/chaincode-rollout.test.ts
+    title: before test-chaincode-on-p2
+
+components/docker/sidecar.ts:
+  - call: checkCreation(
+    test: test/resources/unsafe-nodes.test.ts
+    title: lost containers > finishes gate:Ready peers
+  - call: 'runCheck({ action: "stop-member"'
+    test: test/resources/unsafe-nodes.test.ts
+    title: finishes stop-member
+
+components/docker/container.ts:
+  - call: withStateCheck(
+    instead: opts.hooks ?? {}
+    test: test/resources/stale-state.test.ts
+    title: runs before test-orderer0
 
 src/program/machines/guard.ts:
   - call: checkLease(
-    test: test/resources/unsafe.test.ts
-    title: machine is never replaced
+    test: test/resources/unsafe-machines.test.ts
+    title: are never replaced
   - call: this.#requireMayRestart(
-    test: test/resources/unsafe.test.ts
-    title: machine is never replaced
+    test: test/resources/unsafe-machines.test.ts
+    title: are never replaced
   - call: this.#waitUntilRecovered(
-    test: test/resources/unsafe.test.ts
-    title: machine is never replaced
+    test: test/resources/unsafe-machines.test.ts
+    title: are never replaced
+  - call: requireCurrentState(
+    test: test/resources/unsafe-machines.test.ts
+    title: are never replaced
+  - call: if (moved.length
+    test: test/resources/unsafe-machines.test.ts
+    title: need its new address
+  - call: this.#requireCapacity(
+    test: test/resources/unsafe-machines.test.ts
+    title: are never replaced
+
+src/program/machines/machines.ts:
+  - call: declarationMistakes(
+    instead: '[]'
+    test: test/resources/unsafe-machines.test.ts
+    title: nothing guards a machine
+  - call: identityMistakes(
+    instead: '[]'
+    test: test/resources/unsafe-machines.test.ts
+    title: data is on another machine
+  - call: checkOffline(
+    instead: this.#stack.loaded
+    test: test/resources/unsafe-machines.test.ts
+    title: has another server's address
 
 components/quorum.ts:
   - call: checks.beforeCreation(
@@ -1035,6 +1168,84 @@ components/quorum.ts:
   - call: runCheck(startCheck)
     test: test/resources/unsafe.test.ts
     title: finishes start-check
+  - call: guard.gateHooks
+    instead: '{}'
+    test: test/resources/unsafe-nodes.test.ts
+    title: finishes move-volumes
+
+components/server/server.ts:
+  - call: withStateCheck(
+    instead: '{}'
+    test: test/resources/stale-state.test.ts
+    title: runs before o1-prepare
+
+components/pki/certificate-authority.ts:
+  - call: this.#rejectLate(args, {
+    instead: '{ certificatePem, notAfter: certificate.validityEndTime }'
+    test: test/resources/unsafe-nodes.test.ts
+    title: from an expired CA
+  - call: withStateCheck(
+    instead: '{}'
+    test: test/resources/stale-state.test.ts
+    title: runs before .*-tls-cert
+
+components/genesis-state.ts:
+  - call: if (hasErrors(
+    test: test/resources/genesis-settings-rejected.test.ts
+    title: rejected before any server
+
+components/kubernetes/target.ts:
+  - call: refuseReplacement(
+    instead: '{}'
+    test: test/resources/unsafe-nodes.test.ts
+    title: does not replace the namespace's claim
+  - call: dataCheck(
+    test: test/resources/unsafe-nodes.test.ts
+    title: keeps the keys from a refused destroy
+  - call: guard.memberHooks
+    instead: '{}'
+    test: test/resources/unsafe-nodes.test.ts
+    title: creates no StatefulSet
+  - call: guard.replacementHooks.beforeUpdate
+    instead: '[]'
+    test: test/resources/unsafe-nodes.test.ts
+    title: finishes gate:Ready .* a peer's pod
+  - call: channels.beforeStop(
+    test: test/resources/unsafe-nodes.test.ts
+    title: finishes read-discovery .* a peer's pod
+
+components/fisco/nodes.ts:
+  - call: simulationHooks(
+    instead: '[]'
+    test: test/resources/unsafe-nodes.test.ts
+    title: finishes fisco-simulate
+  - call: preparation(
+    instead: undefined
+    test: test/resources/unsafe-nodes.test.ts
+    title: finishes fisco-prepare
+  - call: simulate(simulated)
+    test: test/resources/unsafe-nodes.test.ts
+    title: does not reset the membership
+
+components/fabric/channel.ts:
+  - call: lateJoins.before(
+    test: test/resources/unsafe-nodes.test.ts
+    title: finishes late-join
+
+components/fabric/fabric-network.ts:
+  - call: this.#revocations.afterOrderers(
+    instead: orderers.healthGate
+    test: test/resources/unsafe-nodes.test.ts
+    title: finishes exposure-check
+  - call: this.#databases.beforeUpdate(
+    test: test/resources/state-database.test.ts
+    title: ledger is read before
+
+components/wefe/services.ts:
+  - call: dataGuard(
+    instead: '{}'
+    test: test/resources/lost-volumes.test.ts
+    title: the markers are checked
 
 src/program/quorum/rolling-update.ts:
   - call: checks.requireHealthy(
@@ -1066,6 +1277,12 @@ src/program/quorum/rolling-update.ts:
   - call: channels.afterStart(
     test: test/resources/unsafe.test.ts
     title: finishes await-discovery
+  - call: newKey.requireConsent(
+    test: test/resources/unsafe-nodes.test.ts
+    title: the other owners have not signed
+  - call: runCheck(beforeStop(
+    test: test/resources/unsafe-nodes.test.ts
+    title: finishes fisco:ConsensusMembership
 
 src/program/service/data-guard.ts:
   - call: 'runCheck({ action: "data-loss-check"'
@@ -1085,8 +1302,53 @@ src/program/fabric/consenter-keys.ts:
   - call: runCheck(submit)
     test: test/resources/hooks.test.ts
     title: new key is recorded as deployed first
+  - call: runAction(propose)
+    instead: '{ isSigned: true }'
+    test: test/resources/unsafe-nodes.test.ts
+    title: the other owners have not signed
+
+src/program/fabric/late-joins.ts:
+  - call: requireCurrentState(
+    test: test/resources/unsafe-nodes.test.ts
+    title: finishes check-revision before it reaches late-join
+  - call: runCheck(
+    test: test/resources/unsafe-nodes.test.ts
+    title: finishes late-join
+
+src/program/fabric/data-directories.ts:
+  - call: 'runCheck({ action: "create-directories"'
+    test: test/resources/unsafe-nodes.test.ts
+    title: finishes create-directories
+  - call: channels?.beforeStop(
+    test: test/resources/unsafe-nodes.test.ts
+    title: another disk > finishes read-discovery
+  - call: 'runCheck({ action: "move-volumes"'
+    test: test/resources/unsafe-nodes.test.ts
+    title: finishes move-volumes
+
+src/program/fabric/channel-preview.ts:
+  - call: args.checkVersions(
+    test: test/resources/unsafe-nodes.test.ts
+    title: raises a channel's capabilities
+
+src/program/fabric/revocations.ts:
+  - call: requireCurrentState(
+    nth: 1
+    test: test/resources/unsafe-nodes.test.ts
+    title: before it reaches publish-missing-crls
+  - call: 'runCheck({ action: "exposure-check"'
+    test: test/resources/unsafe-nodes.test.ts
+    title: finishes exposure-check
+
+src/program/quorum/deletion-guard.ts:
+  - call: if (phase === "waiting")
+    test: test/resources/unsafe.test.ts
+    title: deletes no member before its turn
 
 src/program/quorum/channel-rollout.ts:
   - call: this.#args.checkLedgers(name
     test: src/program/quorum/channel-rollout.test.ts
     title: fails the update if its ledgers
+  - call: 'runCheck({ action: "availability-check"'
+    test: test/resources/unsafe-nodes.test.ts
+    title: finishes availability-check

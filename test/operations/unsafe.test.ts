@@ -1,6 +1,6 @@
 /** The operations in situations in which they would endanger data, keys or availability. */
 
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test, vi } from "vitest";
 import { parse, stringify } from "yaml";
@@ -362,6 +362,11 @@ describe("backups", () => {
         writeFileSync(file, JSON.stringify(state));
       },
     ],
+    [
+      "the previous state is on another machine",
+      "is missing. Copy it from the machine of",
+      ({ folder }) => rmSync(join(folder, ".consortium"), { recursive: true }),
+    ],
   );
   stops(
     [restorePeer],
@@ -372,6 +377,15 @@ describe("backups", () => {
     ],
   );
   stops(["backup restore latest --state"], staleState);
+
+  test("no node of a chain is seeded from another one", async () => {
+    const stack = await stackWithBackup(stacks.fisco);
+    stack.storage.contents.delete("node1");
+    await stack.expectRefusal(
+      "backup restore latest node1 --from node0",
+      "cannot start from another node's data",
+    );
+  });
 
   test("an interrupted restore onto new servers is neither resumed from a damaged backup nor rolled back", async () => {
     const stack = await stackWithBackup();
@@ -470,6 +484,17 @@ describe("recoveries", () => {
       at("import start", node("orderer1", { isBroken: true })),
     ],
   );
+  test("recover quorum is refused on Kafka", async () => {
+    const stack = new FakeStack(stacks.kafka);
+    await stack.expectRefusal(
+      "recover quorum --from orderer0.example.com",
+      "only Fabric on Raft is supported",
+    );
+  });
+  test("recover quorum is refused if the survivor is no orderer", async () => {
+    const { stack } = await stackFor("recover quorum");
+    await stack.expectRefusal("recover quorum --from peer0.org1.example.com", "use one of orderer0");
+  });
   refused(
     ["recover server"],
     [

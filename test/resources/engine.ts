@@ -7,10 +7,11 @@ import { randomBytes } from "node:crypto";
 import { setImmediate } from "node:timers/promises";
 import type * as pulumi from "@pulumi/pulumi";
 import { MockMonitor } from "@pulumi/pulumi/runtime/mocks.js";
-import { vi } from "vitest";
+import { expect, vi } from "vitest";
 import { requestDeletion } from "../../src/actions/gates/deletion.js";
 import type { GateMember } from "../../src/actions/specs.js";
-import { type StoredResource, storedResource } from "../support/state/stored.js";
+import { formatRecord } from "../../src/state/records.js";
+import { type StoredResource, storedAction, storedRecord, storedResource } from "../support/state/stored.js";
 import { testCa } from "../support/test-ca.js";
 import { runProgram, underMocks } from "./program.js";
 
@@ -22,6 +23,10 @@ export interface Situation {
   readonly updated?: readonly string[];
   /** The members whose containers it replaces, with their quorums. */
   readonly replaced?: Readonly<Record<string, string>>;
+  /** The members that it deletes early, by the resource whose replacement causes that. */
+  readonly dependants?: Readonly<Record<string, { readonly member: string; readonly quorum: string }>>;
+  /** Set if the state has this plan, so that the check for a stale state is deferred until the first change. */
+  readonly isPlanUnchanged?: true;
   /** What actions return or throw. Default: `{}`. */
   readonly results?: Readonly<Record<string, unknown>>;
   /** Runs before the program, whose modules are loaded again for each update. */
@@ -54,6 +59,7 @@ vi.mock("../../src/actions/registry.js", () => {
 });
 
 const { certificate } = await (await testCa()).issue("any");
+const revision = { digest: "0000000000000000", identities: [], imageIds: {} };
 const { invoke, registerResource } = MockMonitor.prototype;
 
 /** Returns the member, service or quorum that an action is about. */
@@ -78,9 +84,12 @@ export async function update(config: Record<string, unknown>, situation: Situati
   const network = randomBytes(8).toString("hex");
   const previous = [
     storedResource("random:index/randomId:RandomId", "fabric-id", { hex: network }),
+    ...(situation.isPlanUnchanged
+      ? [storedAction("index:Revision", revision), storedRecord(formatRecord.name, formatRecord.input)]
+      : []),
     ...state,
   ];
-  const old: Record<string, Record<string, unknown>> = { "fabric-id": { hex: network }, ...outputs };
+  const old: Record<string, Record<string, unknown>> = { ...outputs };
 
   engine.run = async (action, spec) => {
     // A caller that does not wait for the action would get ahead of its event.
@@ -113,11 +122,16 @@ export async function update(config: Record<string, unknown>, situation: Situati
     };
     const member = name.replace(/^test-/, "");
     const quorum = member !== name && replaced[member];
+    if (request.getType().endsWith(":RandomId") && name.endsWith("-id")) old[name] = { hex: network };
     if (request.getType().endsWith(":LocallySignedCert")) old[name] ??= { certPem: certificate };
     try {
-      if (quorum) {
-        await requestDeletion.run({ network, quorum, member: { name: member } as GateMember }, {});
-        events.push(`stop ${member}`);
+      const deleted = quorum ? { member, quorum } : situation.dependants?.[name];
+      if (deleted) {
+        await requestDeletion.run(
+          { ...deleted, network, member: { name: deleted.member } as GateMember },
+          {},
+        );
+        events.push(`stop ${deleted.member}`);
       }
       if (quorum || created.includes(name)) await runHooks(request.getHooks()?.getBeforeCreateList());
       if (updated.includes(name)) {
@@ -134,6 +148,8 @@ export async function update(config: Record<string, unknown>, situation: Situati
   const listeners = process.listeners("beforeExit");
   vi.resetModules();
   try {
+    if (situation.isPlanUnchanged)
+      vi.spyOn(await import("../../src/program/revision.js"), "planDigest").mockReturnValue(revision.digest);
     await situation.arrange?.();
     await (situation.program ? underMocks("test", situation.program, old) : runProgram("test", config, old));
   } finally {
@@ -142,4 +158,10 @@ export async function update(config: Record<string, unknown>, situation: Situati
       if (!listeners.includes(one)) process.off("beforeExit", one);
   }
   return events;
+}
+
+/** Expects that an update has finished a check before it reached a change. */
+export function expectBefore(events: readonly string[], check: string, change: string): void {
+  expect(events).toContain(change);
+  expect(events.slice(0, events.indexOf(change))).toContain(check);
 }

@@ -20,8 +20,10 @@ test("a system channel that differs from the genesis settings is rejected before
   // Under mocks, a program that fails never exits, because dependents of the rejected promise wait forever.
   const registered: Registration[] = [];
   void runProgram("test", stack, old, registered);
-  await vi.waitUntil(() => rejections().length > 0, { timeout: 60_000, interval: 100 });
+  const changes = () =>
+    registered.filter(({ type, name }) => /^docker:/.test(type) || /-prepare$/.test(name));
+  await vi.waitUntil(() => rejections().length + changes().length > 0, { timeout: 60_000, interval: 100 });
 
   expect(rejections().join("\n")).toMatch(/fabric\.ordering\.systemChannel/);
-  expect(registered.filter(({ type, name }) => /^docker:/.test(type) || /-prepare$/.test(name))).toEqual([]);
+  expect(changes()).toEqual([]);
 }, 120_000);

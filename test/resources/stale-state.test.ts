@@ -50,9 +50,15 @@ beforeAll(async () => {
 
 test("an update without changes skips the stale state check", () => expect(ran).toEqual([]));
 
-test.each(["revision", "mychannel-config", "mychannel-mycc-approve-Org1", "test-orderer0.example.com"])(
-  "the stale state check runs before %s is created or replaced",
-  (name) => expect(all.find((one) => one.name === name)?.beforeCreate[0]).toBe("current-state"),
+test.each([
+  "revision",
+  "mychannel-config",
+  "mychannel-mycc-approve-Org1",
+  "test-orderer0.example.com",
+  "o1-prepare",
+  "orderer0.example.com-tls-cert",
+])("the stale state check runs before %s is created or replaced", (name) =>
+  expect(all.find((one) => one.name === name)?.beforeCreate[0]).toBe("current-state"),
 );
 
 test("a stale state blocks the deletion of quorum members, and is checked only once", async () => {

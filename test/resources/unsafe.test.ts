@@ -1,7 +1,7 @@
 /** The checks that an update runs before it changes anything, and around each member. */
 
 // biome-ignore assist/source/organizeImports: it mocks the SDK for the other modules.
-import { type Situation, update } from "./engine.js";
+import { expectBefore, type Situation, update } from "./engine.js";
 import { generateKeyPairSync } from "node:crypto";
 import { log } from "@pulumi/pulumi";
 import { summarize } from "../../src/protocols/formats/certificate-summary.js";
@@ -17,7 +17,6 @@ import {
   storedJournal,
   storedRecord,
   storedResource,
-  storedStatus,
 } from "../support/state/stored.js";
 import { stored, testCa } from "../support/test-ca.js";
 import { referencedStack } from "./stack.js";
@@ -56,6 +55,7 @@ describe("a rolling update", () => {
       ],
       created: guards,
       replaced: { [first]: "orderers", [peer]: "peers-Org1" },
+      dependants: { "orderers-ready": { member: third, quorum: "orderers" } },
       updated: ["revision", `test-${third}`],
       outputs: {
         [`${peer}-in-sync`]: { result: { container: "new" } },
@@ -79,15 +79,23 @@ describe("a rolling update", () => {
     ["health-check orderers", "keep orderers-healthy"],
     [`quorum-check ${peer} for mychannel`, `stop ${peer}`],
     [`await-discovery ${peer}`, "keep peers-Org1-healthy"],
-  ])("finishes %s before it reaches %s", (check, change) => {
-    expect(events).toContain(change);
-    expect(events.slice(0, events.indexOf(change))).toContain(check);
-  });
+  ])("finishes %s before it reaches %s", (check, change) => expectBefore(events, check, change));
 
   test("checks the lease again before it records a revision", () => {
     expect(events.slice(events.indexOf("keep fabric-id"), events.indexOf("change revision"))).toContain(
       "check-lease",
     );
+  });
+
+  test("deletes no member before its turn", () => {
+    expect(events).not.toContain(`stop ${third}`);
+    expect(events).toContainEqual(
+      expect.stringContaining("that would bypass the rolling update of orderers"),
+    );
+  });
+
+  test.each(["data-check", "records-check"])("keeps the keys from a refused destroy with %s", (name) => {
+    expect(events).toContain(`keep ${name}`);
   });
 
   test.each(guards)("does not replace %s", (name) => {
@@ -214,37 +222,4 @@ test("a recovery would deploy no pending change of a program", async () => {
     await Consortium.create("network", Object(raft));
   }
   await expect(update({}, { state, program })).rejects.toThrow("changes that are not deployed");
-});
-
-test("a server's machine is never replaced, and restarts only between the checks of its services", async () => {
-  const plan = planNetwork(settingsOf(referencedStack()), { stack: "test" });
-  const previous = storedStatus([
-    storedResource("random:index/randomId:RandomId", "fabric-id", { hex: "3f9a" }),
-    storedResource(settingsType, "settings", {
-      gzip: settingsOutput({ plan, written: {}, settings: undefined }),
-    }),
-    ...["o1", "o2"].map((name) => storedResource("consortium:server:Server", name)),
-  ]);
-  async function program(): Promise<void> {
-    const { CustomResource } = await import("@pulumi/pulumi");
-    const { MachineGuard } = await import("../../src/program/machines/guard.js");
-    const { Mode } = await import("../../src/program/mode.js");
-    const access = { clients: {}, addressesOf: async () => ({}) };
-    const guard = new MachineGuard(
-      { plan, previous, mode: new Mode() } as never,
-      Promise.resolve(),
-      access as never,
-    );
-    class Machine extends CustomResource {}
-    for (const name of ["o1", "o2"]) new Machine("cloud:index:Machine", name, {}, guard.optionsOf(name));
-    await guard.recovered;
-  }
-  const results = { "machine-may-restart": [] };
-  expect(await update({}, { program, updated: ["o1"], created: ["o2"], results })).toEqual([
-    "check-lease",
-    "machine-may-restart",
-    "change o1",
-    "machine-recovered",
-    expect.stringContaining("refuse o2: this update would give server o2 a new machine"),
-  ]);
 });

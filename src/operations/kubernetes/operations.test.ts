@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { storedAction } from "../../../test/support/state/stored.js";
 import { clusterPlan } from "../../../test/support/topology/cluster.js";
 import { Api } from "../../runtime/kubernetes/api.js";
 import type { StateResource } from "../../state/resources.js";
@@ -100,5 +101,17 @@ test("a pod must not stop while its claim is being deleted", async () => {
   objects = { [`${namespace}/persistentvolumeclaims`]: { items: [claim] } };
   await expect(operations.requireDurableVolumes(services)).rejects.toThrow(
     "prod-kafka1-data is being deleted",
+  );
+});
+
+test("no volume is restored while a StatefulSet could use it", async () => {
+  const plan = clusterPlan({ "cluster.context": context });
+  const kafka1 = plan.services.find(({ name }) => name === "kafka1") ?? expect.unreachable();
+  const restic = { image: { image: "restic" }, login: false };
+  objects = { "/apis/apps/v1/namespaces/ledger/statefulsets/kafka1": { metadata: { name: "kafka1" } } };
+  vi.spyOn(Api.prototype, "remove").mockResolvedValue(undefined as never);
+  const state = stateOf("3f9a", storedAction("gate:ClusterPreflight", { restic }));
+  await expect((await operations.backup()).openJob(kafka1, "restore", state)).rejects.toThrow(
+    "kafka1 exists, so its volumes cannot be restored",
   );
 });

@@ -33,6 +33,13 @@ test.each<[string, Stored[], Stored[], string]>([
   expect(refused.join() || `rebuilds ${rebuilt}`).toContain(outcome);
 });
 
+test("a recovery is refused while a consenter that the stack file lacks could still vote", async () => {
+  const { spec, open } = storedNetwork([current, "lost", "lost"], [old]);
+  const { o2: _, ...endpoints } = spec.endpoints;
+  const { refused } = await assess({ ...spec, endpoints, from: "o0", channels: ["mychannel"] }, open);
+  expect(refused).toEqual([expect.stringContaining("the consenter at 10.0.1.41:7050 cannot be fenced")]);
+});
+
 test("an interrupted copy blocks the start of the orderers", async () => {
   const { spec, open, shellOf } = storedNetwork([current, current, old], [current]);
   await shellOf("o1")(`mkdir ${stagingDirectory}`);
