@@ -218,8 +218,8 @@ src/operations/power/rolling-restart.ts:
     test: test/operations/unsafe.test.ts
     title: restarts no sealer
   - call: waitUntilRecovered(
-    test: test/operations/backup.test.ts
-    title: no other node stops after one has failed
+    test: test/operations/unsafe.test.ts
+    title: its last member does not recover
 
 src/operations/power/start.ts:
   - call: startGuards(

@@ -203,6 +203,13 @@ describe("stops and starts", () => {
     ["a member does not become ready", "connection refused", node("peer1", { isBroken: true })],
   );
 
+  test("service restart fails if its last member does not recover", async () => {
+    const stack = new FakeStack();
+    at("restart orderer1", node("orderer1", { isBroken: true }))(stack);
+    await stack.expectFailure("service restart orderer1.example.com", "connection refused");
+    expect(stack.effects.matching(/orderer/)).toEqual(["restart orderer1"]);
+  });
+
   test("service restart stops no member if another one fails after the confirmation", async () => {
     const stack = new FakeStack();
     // The restart loads its guards after the last plan.
