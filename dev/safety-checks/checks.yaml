@@ -1271,7 +1271,7 @@ src/program/quorum/rolling-update.ts:
     nth: 2
     test: test/resources/unsafe.test.ts
     title: finishes quorum-check orderer0
-  - call: channels?.beforeStop(
+  - call: channels.beforeStop(
     test: test/resources/unsafe.test.ts
     title: finishes quorum-check peer0
   - call: channels.afterStart(
@@ -1350,5 +1350,10 @@ src/program/quorum/channel-rollout.ts:
     test: src/program/quorum/channel-rollout.test.ts
     title: fails the update if its ledgers
   - call: 'runCheck({ action: "availability-check"'
+    nth: 1
     test: test/resources/unsafe-nodes.test.ts
     title: finishes availability-check
+  - call: 'runCheck({ action: "availability-check"'
+    nth: 2
+    test: test/resources/unsafe-nodes.test.ts
+    title: finishes availability-check .* a peer's pod

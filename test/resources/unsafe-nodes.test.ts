@@ -91,6 +91,7 @@ describe("an update that moves a ledger to another disk", () => {
     [
       ["create-directories", "move-volumes peers-Org1"],
       [`read-discovery ${peer1}`, "move-volumes peers-Org1"],
+      [`availability-check ${peer1}`, "move-volumes peers-Org1"],
       ["move-volumes peers-Org1", "change peers-Org1-ready"],
     ],
   );
@@ -159,7 +160,7 @@ describe("an update on Kubernetes", () => {
     await update(cluster, { state, results, created, updated: [`${peer0}-pod`] }, events);
   }, 120_000);
 
-  test.each(["gate:Ready peers-Org1", `read-discovery ${peer0}`])(
+  test.each([`availability-check ${peer0}`, "gate:Ready peers-Org1", `read-discovery ${peer0}`])(
     "finishes %s before it replaces a peer's pod",
     (check) => expectBefore(events, check, `change ${peer0}-pod`),
   );

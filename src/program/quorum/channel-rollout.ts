@@ -102,10 +102,19 @@ export class ChannelRollout {
     return this.#args.checkLedgers(member, "stop");
   }
 
-  /** Notes how the other nodes see a member. @returns the channels that must tolerate its stop */
-  async beforeStop(member: PlannedService): Promise<ServedChannels | undefined> {
+  /**
+   * Notes how the other nodes see a member, and checks that its channels tolerate its stop.
+   * @param check replaces that check, for a caller that also checks the quorum under the same lease
+   * @throws Error if the stop would cause an avoidable outage
+   */
+  async beforeStop(
+    member: PlannedService,
+    check?: (channels: ServedChannels | undefined) => Promise<void>,
+  ): Promise<void> {
     this.#discovered.set(member.name, await this.#args.readDiscovery(member.name));
-    return this.#servedBy(member)?.channels;
+    const served = this.#servedBy(member);
+    if (check) await check(served?.channels);
+    else if (served) await runCheck({ action: "availability-check", spec: served });
   }
 
   /** Waits for a member's in-sync gate and, if the member was replaced, until the other nodes have discovered it. */

@@ -1,4 +1,5 @@
 import type * as pulumi from "@pulumi/pulumi";
+import type { ServedChannels } from "../../actions/gates/may-stop.js";
 import { gateMember } from "../../actions/gates/member.js";
 import type { GateMember } from "../../actions/specs.js";
 import { inRolloutOrder } from "../../topology/health/quorum/rollout.js";
@@ -125,8 +126,8 @@ export class RollingUpdate {
     const replaced = quorum.members.find(({ name }) => name === member.name);
     if (replaced) await guard.checkCreation();
     if (beforeStop) await runCheck(beforeStop(member.name));
-    const served = replaced && (await channels?.beforeStop(replaced));
-    await checks.requireMayStop(member, { channels: served });
+    const mayStop = (served?: ServedChannels) => checks.requireMayStop(member, { channels: served });
+    await (replaced && channels ? channels.beforeStop(replaced, mayStop) : mayStop());
   }
 }
 
