@@ -48,6 +48,8 @@ interface Declaration {
   readonly accepts?: readonly Risk[];
   /** The name in the audit log. Default: the command's name. */
   readonly auditName?: string;
+  /** Omits the warning that the stack file differs from the deployed plan, because the command acts on that difference. */
+  readonly expectsEdits?: true;
   /** Makes `--stack` mandatory. */
   readonly requiresStackName?: true;
 }

@@ -185,7 +185,8 @@ async function execute(
   const work = async (context: CommandContext) =>
     complete(await declared.run({ ...invocation, stackRef, context }, ...args), { stackRef, context });
   const stack = openStack(stackRef);
-  const plan = declared.needs === "deployed plan" ? await stack.deployed() : (await stack.desired()).plan;
+  const warn = declared.expectsEdits && (() => {});
+  const plan = declared.needs === "deployed plan" ? await stack.deployed(warn) : (await stack.desired()).plan;
   return declared.needs === "plan" ? withPlanContext(plan, work) : withCommandContext(stackRef, plan, work);
 }
 

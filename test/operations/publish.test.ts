@@ -8,6 +8,8 @@ import { readOperations } from "../../src/operations/fabric/operations.js";
 import * as currentState from "../../src/operations/stack/current-state.js";
 import { openStack } from "../../src/operations/stack/open.js";
 import * as crls from "../../src/protocols/fabric/pki/crl.js";
+import { formatRecord } from "../../src/state/records.js";
+import { settingsOutput, settingsType } from "../../src/state/settings.js";
 import { knownRevocations } from "../../src/topology/fabric/changes/pki/known-revocations.js";
 import { storedJournal, storedStatus } from "../support/state/stored.js";
 import { ordererOrg } from "./support/channels.js";
@@ -118,6 +120,17 @@ test("an entry with the key of another identity publishes nothing", async () => 
   const { stack } = await revoking(peer);
   writeFileSync(stack.file, readFileSync(stack.file, "utf8").replace(peer, user));
   await stack.expectRefusal("certs publish", "fabric.revoked");
+});
+
+test("unlike other commands, certs publish does not warn that the stack file has changes", async () => {
+  const { stack } = await revoking(user);
+  const gzip = settingsOutput({ plan: stack.plan, written: {}, settings: {} });
+  stack.store("settings", settingsType, { gzip });
+  stack.store(formatRecord.name, "pulumi:index:Stash", { input: formatRecord.input });
+  stack.resources = stack.resources.filter(({ urn }) => !urn.endsWith("::container"));
+  const warning = "the local settings differ";
+  expect((await stack.run("service list")).output).toContain(warning);
+  expect(await stack.expectSuccess("certs publish")).not.toContain(warning);
 });
 
 test("a stale state publishes nothing", async () => {

@@ -80,7 +80,7 @@ export function refuseForgotten(
       [
         "revocations were published that the stack file no longer has, so this update could make their keys valid again. The network was not changed.",
         ...[...lines].map((line) => `  ${line}`),
-        `If a server's record is wrong, delete it by repeating the update with ${acceptance(location.stack, "revoked-keys")}`,
+        `If the channels still accept these keys, a server's record is wrong. To delete it, repeat the update with ${acceptance(location.stack, "revoked-keys")}`,
       ].join("\n"),
     );
   });

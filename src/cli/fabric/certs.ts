@@ -73,6 +73,7 @@ const publish: CliCommand<object> = {
   summary: "Publish the stack file's revocations in the channels, without an update",
   details: publishDetails,
   needs: "deployed plan",
+  expectsEdits: true,
   dryRun: "show whose keys would be revoked",
   json: "print the result as JSON",
   run: (invocation) => planOperation(publishOperation, undefined, invocation),
