@@ -9,6 +9,7 @@ export const risks = {
   "lower-heights": "ledgers are below their heights at hibernation, or their nodes cannot start",
   "revoked-keys":
     "revoked keys can commit until pulumi up publishes them again, and read from peers that are catching up",
+  "dropped-revocations": "published revocations that the stack file has lost are forgotten",
   "stale-state": "the Pulumi state is out of date; keys and containers that it lacks are lost",
   "pending-changes": "the recovery also applies the changes in the stack file and in sources",
   "pulumi-cloud-keys":

@@ -46,7 +46,7 @@ test.each([
   process.stdin.isTTY = true;
   onTestFinished(() => void Object.assign(process.stdin, { isTTY }));
   const question = vi.fn().mockResolvedValueOnce(user).mockResolvedValueOnce(answer);
-  vi.spyOn(prompts, "createPrompt").mockReturnValue({ question, close() {} } as never);
+  vi.spyOn(prompts, "createPrompt").mockReturnValue({ question, [Symbol.dispose]() {} } as never);
   expect(await stack.run(`certs revoke ${user}`, [])).toMatchObject({ status: 0 });
   expect(question).toHaveBeenLastCalledWith(expect.stringContaining("Publish the revocation now?"));
   expect(revokedIn("trade")).toEqual(revoked);
@@ -163,10 +163,10 @@ describe("after a published entry was deleted from the stack file,", () => {
     expect(await check()).toBe("passes");
   });
 
-  test("the acceptance of the risk deletes the record", async () => {
+  test("only the acceptance that the refusal names deletes the record", async () => {
     const { check } = await forgetting();
-    expect(await check()).toContain("CONSORTIUM_ACCEPT=dev:revoked-keys");
-    expect([await check("revoked-keys"), await check()]).toEqual(["passes", "passes"]);
+    expect(await check("revoked-keys")).toContain("CONSORTIUM_ACCEPT=dev:dropped-revocations");
+    expect([await check("dropped-revocations"), await check()]).toEqual(["passes", "passes"]);
   });
 
   test.each([
@@ -179,4 +179,38 @@ describe("after a published entry was deleted from the stack file,", () => {
     for (const name of stack.records.keys()) stack.records.set(name, record);
     expect(await check()).toContain(result);
   });
+});
+
+const recorded = (stack: FakeStack) => stack.records.get("o1 revocations");
+
+test("a revocation is recorded before it is submitted, and again by a run that finds it in force", async () => {
+  const { stack } = await revoking(user);
+  let atSubmission: unknown;
+  stack.effects.before("update trade", () => {
+    atSubmission = recorded(stack);
+  });
+  await stack.expectSuccess("certs publish");
+  expect(atSubmission).toMatchObject([{ identity: user }]);
+  stack.records.clear();
+  await stack.expectSuccess("certs publish");
+  expect(recorded(stack)).toMatchObject([{ identity: user }]);
+});
+
+test("a revocation that cannot be signed is not recorded, so its entry can be withdrawn", async () => {
+  const { stack } = await revoking(user);
+  vi.spyOn(crls, "crlOf").mockImplementation(() => {
+    throw new SignerError("the signer failed");
+  });
+  await stack.expectFailure("certs publish", "is not in force in trade");
+  expect(recorded(stack)).toBeUndefined();
+});
+
+test.each([
+  "requires that key [Value] MSP be at version 1, but it is currently at version 2",
+  "attempt to set key [Value] MSP to version 2, but key is at version 2",
+])("two publications at once succeed if the orderer says: %s", async (conflict) => {
+  const { stack, channels, revokedIn } = await revoking(user);
+  channels.conflict = conflict;
+  const both = await Promise.all([stack.run("certs publish"), stack.run("certs publish")]);
+  expect([...both.map(({ status }) => status), revokedIn("trade")]).toEqual([0, 0, [user]]);
 });

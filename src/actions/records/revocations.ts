@@ -48,10 +48,23 @@ function withReplicas(
   }, failFast);
 }
 
-/** Adds certificates to the record. It never throws, because the revocation is already in force. */
-export function recordPublished(location: NetworkLocation, added: Published): Promise<void> {
+/** Returns a function that adds the certificates which no update has revoked yet. A failure only causes a warning. */
+export function recorderOf(location: NetworkLocation) {
+  const recorded = new Set<string>();
+  let last = Promise.resolve();
+  return (
+    certificates: readonly (Published[number] & { readonly wasEnforced: boolean })[],
+  ): Promise<void> => {
+    const added = certificates.filter(({ serial, wasEnforced }) => !wasEnforced && !recorded.has(serial));
+    for (const { serial } of added) recorded.add(serial);
+    if (added.length > 0) last = last.then(() => add(location, published.parse(added)));
+    return last;
+  };
+}
+
+function add(location: NetworkLocation, added: Published): Promise<void> {
   return withReplicas(location, async (replicas, entries) => {
-    const bySerial = new Map(published.parse([...entries, ...added]).map((one) => [one.serial, one]));
+    const bySerial = new Map([...entries, ...added].map((one) => [one.serial, one]));
     const record = [...bySerial.values()].slice(-maxEntries);
     const writes = await Promise.allSettled(replicas.map((replica) => replica.write(record)));
     if (writes.every(({ status }) => status === "rejected"))
@@ -68,19 +81,20 @@ export function refuseForgotten(
   return withReplicas(location, async (replicas, entries) => {
     const known = new Set(serials);
     const byName = new Map(Object.entries(remedies));
-    const lines = new Set(
-      entries
-        .filter(({ serial }) => !known.has(serial))
-        .flatMap(({ serial, identity }) => byName.get(serial) ?? byName.get(identity) ?? []),
-    );
+    const remedyOf = ({ serial, identity }: Published[number]) =>
+      known.has(serial) ? undefined : (byName.get(serial) ?? byName.get(identity));
+    const lines = new Set(entries.flatMap((one) => remedyOf(one) ?? []));
     if (lines.size === 0) return;
-    if (accepted.includes("revoked-keys"))
-      return void (await Promise.allSettled(replicas.map((replica) => replica.write(undefined))));
+    if (accepted.includes("dropped-revocations")) {
+      const kept = entries.filter(({ serial }) => known.has(serial));
+      await Promise.allSettled(replicas.map((replica) => replica.write(kept)));
+      return;
+    }
     throw new Error(
       [
         "revocations were published that the stack file no longer has, so this update could make their keys valid again. The network was not changed.",
         ...[...lines].map((line) => `  ${line}`),
-        `If the channels still accept these keys, a server's record is wrong. To delete it, repeat the update with ${acceptance(location.stack, "revoked-keys")}`,
+        `If the channels still accept these keys, and they are to stay valid, repeat the update with ${acceptance(location.stack, "dropped-revocations")}`,
       ].join("\n"),
     );
   });

@@ -82,7 +82,10 @@ function outcomeOf({ published, left, failures }: RevocationReport, isPending: b
     ),
     notice: joinLines(
       failures.map(({ text }) => text),
-      left.map(({ identity, until }) => `the key of ${identity} still works until ${until}`),
+      left.map(
+        ({ identity, until }) =>
+          `the key of ${identity} still works until ${until}, unless it was published earlier`,
+      ),
       next,
     ),
     status: failures.length > 0 ? 1 : left.length > 0 ? 3 : 0,

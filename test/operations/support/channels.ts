@@ -61,6 +61,8 @@ export function firstBlock(channel: string, size = 3): Uint8Array {
 /** Replaces the orderers' Broadcast and Deliver services. An update is applied only if it has enough signatures. */
 export class FakeChannels {
   /** The channels that reject every update. */
+  /** The refusal of an update that another one has overtaken. */
+  conflict = "it is currently at version 1";
   readonly rejecting = new Set<string>();
   readonly #blocks = new Map<string, Uint8Array>();
 
@@ -79,7 +81,7 @@ export class FakeChannels {
     vi.spyOn(OrdererClient.prototype, "update").mockImplementation(async (channel, envelope) => {
       effects.record(`update ${channel}`);
       const review = reviewProposal(updateProposal(envelope), this.root(channel));
-      if (!review) return { status: "BAD_REQUEST", info: "it is currently at version 1" };
+      if (!review) return { status: "BAD_REQUEST", info: this.conflict };
       if (review.unmet.length > 0 || this.rejecting.has(channel))
         return { status: "BAD_REQUEST", info: "invalid update" };
       this.commit(channel, review.to);

@@ -334,8 +334,8 @@ export class ChannelOrderers {
       const client = clients[turn++ % clients.length];
       if (!client) throw new Error(`${this.#channel} has no orderer`);
       const refusal = await send(client).catch(unreachableOrderer);
-      // "Currently at version" means that a concurrent update was applied first. The caller rereads the configuration.
-      if (!refusal || /currently at version/.test(refusal.info)) {
+      // Another version in the read set or the write set means that a concurrent update was applied first. The caller rereads the configuration.
+      if (!refusal || /(currently|key is) at version/.test(refusal.info)) {
         responses.set(client, "accepted, but not in a block yet");
         // On BFT, send the update to all orderers: even an honest orderer may not forward it just after a restart.
         if (root && isByzantine({ type: consensusTypeIn(root).getType() }))

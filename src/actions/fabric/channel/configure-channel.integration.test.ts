@@ -113,7 +113,8 @@ describe("against real orderers", () => {
       acceptedAtRecords.push(await channel.canRead(org1("User1")));
       if (row.record === "fails") throw new Error("killed");
     };
-    expect(await publishMissing(channel.name, spec, record, secrets, direct)).toEqual({
+    const records = { lost: record, async published() {} };
+    expect(await publishMissing(channel.name, spec, records, secrets, direct)).toEqual({
       channel: channel.name,
       published: row.isPublished ? revoked : [],
       accepted: row.isPublished ? [] : revoked,

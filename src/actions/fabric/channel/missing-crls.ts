@@ -6,9 +6,9 @@ import { inParallel } from "../../../runtime/in-parallel.js";
 import type { Runtime } from "../../../runtime/runtime.js";
 import { logWarning } from "../../../runtime/scope.js";
 import { messageOf } from "../../../runtime/ssh/errors.js";
-import { notInForce, type RevokedCertificate } from "../../../topology/fabric/changes/pki/trust.js";
+import { inForce, notInForce, type RevokedCertificate } from "../../../topology/fabric/changes/pki/trust.js";
 import type { Action } from "../../action.js";
-import { type NetworkLocation, recordPublished } from "../../records/revocations.js";
+import { type NetworkLocation, recorderOf } from "../../records/revocations.js";
 import { SignerError } from "../../signer-error.js";
 import { recordLateExposure } from "../ledger/revocation-check.js";
 import type { ConfigureChannelSecrets } from "../specs.js";
@@ -48,8 +48,11 @@ export interface AllChannelsSpec extends MissingCrlsSpec {
 export const publishMissingCrls = {
   run: ({ channels, records, volumes, withRemovedNodes, ...spec }, secrets) =>
     withRuntime(async (runtime) => {
-      const record = oneAtATime((channel, lost) => recordLateExposure(volumes, channel, lost));
-      const results = await inParallel(4, channels, async (channel) => {
+      const record = {
+        lost: oneAtATime((channel, lost) => recordLateExposure(volumes, channel, lost)),
+        published: recorderOf(records),
+      };
+      return inParallel(4, channels, async (channel) => {
         const result = await publishMissing(channel, spec, record, secrets, runtime);
         for (const mspId of result.error === undefined ? withRemovedNodes : [])
           await orderersOf(channel, spec, secrets, runtime)
@@ -61,9 +64,6 @@ export const publishMissingCrls = {
             );
         return result;
       });
-      const added = results.flatMap(({ published }) => published).filter(({ wasEnforced }) => !wasEnforced);
-      if (added.length > 0) await recordPublished(records, added);
-      return results;
     }, failFast),
 } satisfies Action<AllChannelsSpec, MissingCrlsSecrets, PublicationResult[]>;
 
@@ -79,16 +79,24 @@ function oneAtATime(record: RecordLoss): RecordLoss {
   };
 }
 
+interface Records {
+  /**
+   * Runs before revocations that were in force are published again, because afterwards nothing shows that the channel had
+   * lost them. A new revocation alone does not wait for it.
+   */
+  readonly lost: RecordLoss;
+  /** Runs for those that a channel has, and before a signed CRL is submitted, because a kill may follow. */
+  published(certificates: readonly RevokedCertificate[]): Promise<void>;
+}
+
 /**
  * Adds CRLs to a channel if it accepts one of these certificates. It leaves nothing else changed, so it is safe after any
  * return to older data.
- * @param record runs before revocations that were in force are published again, because afterwards nothing shows that the
- * channel had lost them. A new revocation alone does not wait for it
  */
 export async function publishMissing(
   channel: string,
   spec: MissingCrlsSpec,
-  record: RecordLoss,
+  record: Records,
   secrets: MissingCrlsSecrets,
   runtime: Runtime,
 ): Promise<PublicationResult> {
@@ -96,17 +104,19 @@ export async function publishMissing(
   const published: RevokedCertificate[] = [];
   let accepted: RevokedCertificate[] = [];
   const publish = async (certificates: readonly RevokedCertificate[], orderers: ChannelOrderers) => {
-    await revoke(certificates, orderers, secrets.crlsOf);
+    await revoke(certificates, orderers, secrets.crlsOf, record);
     published.push(...certificates);
     accepted = accepted.filter((one) => !certificates.includes(one));
   };
   try {
     let orderers = await connect();
-    accepted = notInForce(spec.revoked, configOf(await orderers.configBlock()).root);
+    const { root } = configOf(await orderers.configBlock());
+    accepted = notInForce(spec.revoked, root);
+    await record.published(inForce(spec.revoked, root));
     if (accepted.length === 0) return { channel, published, accepted };
     const lost = accepted.filter(({ wasEnforced }) => wasEnforced);
     if (lost.length > 0) {
-      await record(channel, lost);
+      await record.lost(channel, lost);
       // The deadline starts again.
       orderers = await connect();
     }
@@ -130,6 +140,7 @@ async function revoke(
   revoked: readonly RevokedCertificate[],
   orderers: ChannelOrderers,
   crlsOf: MissingCrlsSecrets["crlsOf"],
+  record: Records,
 ): Promise<void> {
   for (;;) {
     const { config, root } = configOf(await orderers.configBlock());
@@ -138,6 +149,7 @@ async function revoke(
     const lacking = await Promise.all([...new Set(accepted.map(({ mspId }) => mspId))].map(crlsOf));
     const to = withCrls(root, lacking);
     if (!to) throw new Error("it trusts an earlier CA, for which the stack can sign no CRL");
+    await record.published(accepted);
     await orderers.change(config, { what: "CRLs change", to });
   }
 }

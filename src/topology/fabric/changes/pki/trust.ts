@@ -121,6 +121,15 @@ export function notInForce(
   });
 }
 
+/** Returns those that a channel's CRLs list. */
+export function inForce(
+  revoked: readonly RevokedCertificate[],
+  root: common.ConfigGroup,
+): RevokedCertificate[] {
+  const listed = new Set([...mspsOf(root).values()].flatMap(revokedSerials).map(withoutLeadingZeros));
+  return revoked.filter(({ serial }) => listed.has(serial));
+}
+
 /** Returns those whose keys have signed a transaction. A certificate that only Go can read counts as any of its MSP's. */
 export function revokedSigners(
   revoked: readonly RevokedCertificate[],
