@@ -51,6 +51,20 @@ export async function refuseRecreatedVolumes(
   );
 }
 
+/**
+ * Returns a script that removes those of these volumes that are empty and have no labels. Docker creates such a volume for
+ * any container that mounts a deleted one. A refresh would keep it, and {@link refuseRecreatedVolumes} would refuse it.
+ */
+export function removeRecreatedScript(volumes: readonly string[]): string {
+  const remove = (volume: string) => `v=${quote(volume)}
+if [ "$(${volumeState(volume)})" = empty ] && [ -n "$(docker volume inspect --format '{{if not .Labels}}{{.Name}}{{end}}' "$v")" ]; then
+  for id in $(docker ps -aq --filter "volume=$v"); do docker rm -f "$id" >/dev/null; done
+  docker volume rm "$v" >/dev/null
+fi
+`;
+  return volumes.map(remove).join("");
+}
+
 /** A volume that held data and is now absent or empty. */
 export interface LostVolume {
   readonly volume: string;

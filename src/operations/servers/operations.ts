@@ -1,3 +1,4 @@
+import { removeRecreatedScript } from "../../actions/gates/data-loss.js";
 import { serverOf } from "../../actions/gates/member.js";
 import { acceptScript } from "../../actions/records/bootstrap-marker.js";
 import { secretPlaceholder } from "../../config/errors/redact.js";
@@ -129,7 +130,7 @@ export function serverOperations(plan: Plan): TargetOperations {
         "",
       ].join("\n");
       const accepting = acceptScript({ stack: plan.stack, name: quorum }, service.name);
-      const script = `set -eu\n${strategy === "delete and begin" ? emptying : ""}${accepting}`;
+      const script = `set -eu\n${strategy === "delete and begin" ? emptying : removeRecreatedScript(volumes)}${accepting}`;
       await connections.runAsRoot(
         hostOf(service),
         `accepting the loss of ${service.name}'s data`,

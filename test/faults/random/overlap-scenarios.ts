@@ -444,7 +444,7 @@ const volumePruned: Scenario = {
   testEnv: "onePeer",
   async run(stage) {
     const { testEnv, findings } = stage;
-    const { name, server, volumes } = await testEnv.service("orderer1.example.com");
+    const { name, container, server, volumes } = await testEnv.service("orderer1.example.com");
     await underLoad("volume-pruned", stage, async () => {
       // Docker refuses as long as a container uses the volume.
       await onHost(
@@ -459,6 +459,11 @@ const volumePruned: Scenario = {
       );
       await testEnv.stack.consortium(...remedy.split(" "), "--yes");
       findings.note((await heal(commandsOf(testEnv))).join("; "));
+
+      // This is what a backup's container leaves if the volume is pruned just before it starts.
+      const recreate = `docker volume rm ${volumes[0]?.name} && docker volume create ${volumes[0]?.name}`;
+      await onHost(server, `docker rm -f ${container} && ${recreate}`);
+      await testEnv.stack.consortium("recover", "node", name, "--yes");
     });
     findings.rerun(summaryText((await testEnv.up("--expect-no-changes")).text));
   },
