@@ -4,7 +4,14 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import type { GuardedVolumes } from "../specs.js";
-import { lostScript, markLostScript, markVolumesScript, parseLost, refuseLost } from "./data-loss.js";
+import {
+  lostScript,
+  markLostScript,
+  markVolumesScript,
+  parseLost,
+  refuseLost,
+  removeRecreatedScript,
+} from "./data-loss.js";
 
 const data: GuardedVolumes = {
   stack: "prod",
@@ -118,4 +125,20 @@ test("the error names each loss that is not accepted for its owner, and the acce
     "To start without it, run the command again with CONSORTIUM_ACCEPT=prod:empty-start:union,empty-start:alpha",
   ]);
   await expect(check("empty-start:union", "empty-start:alpha")).resolves.toBeUndefined();
+});
+
+test("of a lost member's volumes, only an empty one without labels is removed, with the container that uses it", () => {
+  for (const name of ["recreated", "labelled", "filled"]) mkdirSync(volume(name), { recursive: true });
+  writeFileSync(join(volume("filled"), "blocks"), "x");
+  const stub = `#!/bin/sh
+for name; do :; done
+case "$*" in
+  *.Labels*) [ $name = labelled ] || echo $name ;;
+  "volume inspect"*) [ -d ${root}/volumes/$name ] && echo ${root}/volumes/$name ;;
+  ps*) echo job ;;
+  *) echo "$*" >>${root}/changes ;;
+esac`;
+  writeFileSync(join(root, "docker"), stub);
+  printed(`set -eu\n${removeRecreatedScript(["absent", "labelled", "filled", "recreated"])}`);
+  expect(printed(`cat ${root}/changes`)).toBe("rm -f job\nvolume rm recreated\n");
 });

@@ -62,7 +62,7 @@ const results: Record<string, (spec: Spec, secrets: MissingCrlsSecrets) => unkno
 export function stubActions(actions: Record<string, () => Promise<Action<Spec, MissingCrlsSecrets>>>): void {
   for (const [name, load] of Object.entries(actions))
     actions[name] = async () => ({
-      async run(spec, secrets, previous) {
+      async run(spec, secrets, previous, acceptedFor) {
         const run = {
           name,
           pid: process.pid,
@@ -73,7 +73,7 @@ export function stubActions(actions: Record<string, () => Promise<Action<Spec, M
         if (name === process.env.FAILING_STEP) throw new Error("simulated failure");
         if (name === process.env.HANGING_STEP) await new Promise(() => {});
         return offline.includes(name) || name.startsWith("signer:")
-          ? (await load()).run(spec, secrets, previous)
+          ? (await load()).run(spec, secrets, previous, acceptedFor)
           : (results[name]?.(spec, secrets) ?? {});
       },
     });
