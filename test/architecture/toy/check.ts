@@ -34,7 +34,7 @@ process.stdout.write(
     waves: wavesOf(plan, plan.services).map(({ phase }) => phase),
     quorum: quorumRulesOf("toy").members,
     asked: await (await loadQuorumProbe("toy")).query({} as never, {} as never),
-    step: await (await loadAction("toy:Greeting")).run({ name: "toys" }, {}),
+    step: await (await loadAction("toy:Greeting")).run({ name: "toys" }, {}, undefined, () => []),
     made: registered
       .filter(({ type }) => type.startsWith("consortium:toy") || /Container$/.test(type))
       .map(({ type, name }) => `${type} ${name}`)
