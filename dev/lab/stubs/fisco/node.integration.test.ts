@@ -60,9 +60,11 @@ test.each(["rsa", "ec"] as const)(
     await until("both nodes have the block", () => two.chain.ledger.tip.number === 2);
     expect(two.chain.ledger.tip).toEqual(one.chain.ledger.tip);
     client.close();
-    const [file = ""] = readdirSync(join(chain.nodes[0]?.folder ?? "", "log"));
-    expect(file).toMatch(/^log_\d{10}\.\d{2}\.log$/);
-    const log = readFileSync(join(chain.nodes[0]?.folder ?? "", "log", file), "utf8");
+    const logs = join(chain.nodes[0]?.folder ?? "", "log");
+    // A new file starts every hour.
+    const files = readdirSync(logs);
+    expect(files[0]).toMatch(/^log_\d{10}\.\d{2}\.log$/);
+    const log = files.map((file) => readFileSync(join(logs, file), "utf8")).join("");
     expect(log).toMatch(
       /^info\|\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d{6}\|\[P2P\]\[Service\] heartBeat,connected count=\d$/m,
     );
