@@ -2,6 +2,7 @@
  * Gives each test file new instances of this project's modules, which no longer refer to the mocks of earlier files.
  * Dependencies stay loaded: in a process for each file, Pulumi's SDK alone would take 2 s each time.
  */
+import { createRequire } from "node:module";
 import { afterAll, vi } from "vitest";
 
 const { prepareStackTrace, stackTraceLimit } = Error;
@@ -13,4 +14,6 @@ afterAll(() => {
   vi.resetModules();
   // A program that is refused never returns from `underMocks`, which changes them.
   Object.assign(Error, { prepareStackTrace, stackTraceLimit });
+  // The SDK would stay in the last test's preview.
+  createRequire(import.meta.url)("@pulumi/pulumi/runtime/settings")._setIsDryRun(false);
 });
