@@ -140,5 +140,5 @@ case "$*" in
 esac`;
   writeFileSync(join(root, "docker"), stub);
   printed(`set -eu\n${removeRecreatedScript(["absent", "labelled", "filled", "recreated"])}`);
-  expect(printed(`cat ${root}/changes`)).toBe("rm -f job\nvolume rm recreated\n");
+  expect(printed(`cat ${root}/changes`)).toBe("rm -f -v job\nvolume rm recreated\n");
 });

@@ -58,7 +58,7 @@ export async function refuseRecreatedVolumes(
 export function removeRecreatedScript(volumes: readonly string[]): string {
   const remove = (volume: string) => `v=${quote(volume)}
 if [ "$(${volumeState(volume)})" = empty ] && [ -n "$(docker volume inspect --format '{{if not .Labels}}{{.Name}}{{end}}' "$v")" ]; then
-  for id in $(docker ps -aq --filter "volume=$v"); do docker rm -f "$id" >/dev/null; done
+  for id in $(docker ps -aq --filter "volume=$v"); do docker rm -f -v "$id" >/dev/null; done
   docker volume rm "$v" >/dev/null
 fi
 `;

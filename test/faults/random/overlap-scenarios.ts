@@ -462,7 +462,7 @@ const volumePruned: Scenario = {
 
       // This is what a backup's container leaves if the volume is pruned just before it starts.
       const recreate = `docker volume rm ${volumes[0]?.name} && docker volume create ${volumes[0]?.name}`;
-      await onHost(server, `docker rm -f ${container} && ${recreate}`);
+      await onHost(server, `docker rm -fv ${container} && ${recreate}`);
       await testEnv.stack.consortium("recover", "node", name, "--yes");
     });
     findings.rerun(summaryText((await testEnv.up("--expect-no-changes")).text));
