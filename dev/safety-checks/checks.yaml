@@ -1254,6 +1254,10 @@ src/program/quorum/rolling-update.ts:
   - call: channels?.beforeChange(
     test: test/resources/state-database.test.ts
     title: ledger is read before
+  - call: checks.beforeCreation(
+    instead: '[]'
+    test: test/resources/unsafe.test.ts
+    title: starts an orderer that has lost its container
   - call: checks.requireMayRekey(
     test: test/resources/unsafe.test.ts
     title: finishes rekey-check

@@ -6,7 +6,9 @@ import { messageOf } from "../runtime/ssh/errors.js";
  * program's module is running; for an error in an `apply`, it prints `stack`.
  */
 export function runError(message: string): pulumi.RunError {
-  return Object.assign(new pulumi.RunError(message), { stack: message });
+  const error = Object.assign(new pulumi.RunError(message), { stack: message });
+  // The SDK prepends the name of every input that has waited for the failed work, which can be hundreds.
+  return Object.defineProperty(error, "message", { get: () => message, set() {} });
 }
 
 /** Returns the error for a result that an update needs, but that is unknown. */

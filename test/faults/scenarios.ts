@@ -52,6 +52,7 @@ import { revocationPublished } from "./scenarios/published.js";
 import { peerRemoved, quorumCheck } from "./scenarios/quorum-check.js";
 import { additionUnfinished, raftQuorumLost, raftRestored } from "./scenarios/quorum-lost.js";
 import { backupRehearsed, resticPruned, wefeRehearsed } from "./scenarios/rehearsal.js";
+import { rekeyInterrupted } from "./scenarios/rekey-interrupted.js";
 import { releaseUpgraded } from "./scenarios/release-upgraded.js";
 import { partnerReplays, peerReplays, podReplays } from "./scenarios/replay.js";
 import { additionsReverted } from "./scenarios/reverted.js";
@@ -162,6 +163,7 @@ export const scenarios: readonly Scenario[] = [
   rotationWithPartner,
   randomPartners,
   threeOwners,
+  rekeyInterrupted,
   ...overlapScenarios,
   ...backupScenarios,
   wefeBackup,

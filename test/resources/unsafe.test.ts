@@ -81,6 +81,19 @@ describe("a rolling update", () => {
     [`await-discovery ${peer}`, "keep peers-Org1-healthy"],
   ])("finishes %s before it reaches %s", (check, change) => expectBefore(events, check, change));
 
+  test("starts an orderer that has lost its container before it checks that another may get a new key", async () => {
+    const { publicKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
+    const key = stored(`${first}-tls-key-2`, {
+      publicKeyPem: publicKey.export({ type: "spki", format: "pem" }),
+    });
+    const resumed: string[] = [];
+    const quorumReturns = () =>
+      vi.waitUntil(() => resumed.includes(`change test-${third}`), { timeout: 20_000 });
+    const results = { "gate:Ready": { stopped: [third] }, "rekey-check": quorumReturns };
+    await update(raft, { state: [key], created: [`test-${third}`], results }, resumed);
+    expectBefore(resumed, `change test-${third}`, `keep test-${first}`);
+  });
+
   test("checks the lease again before it records a revision", () => {
     expect(events.slice(events.indexOf("keep fabric-id"), events.indexOf("change revision"))).toContain(
       "check-lease",

@@ -110,6 +110,8 @@ export class RollingUpdate {
     await channels?.beforeChange(member.name);
     const newKey = newKeys?.get(member.name);
     if (newKey?.isDeployed === false) {
+      // The others must form a quorum, so one that has lost its container cannot wait for its turn.
+      if (!host.mode.operation) this.advance(await checks.beforeCreation());
       await checks.requireMayRekey(member.name);
       await newKey.requireConsent();
     }
