@@ -92,7 +92,9 @@ export const rekeyCheck: Action<{ readonly quorum: GateQuorum; readonly member: 
           evaluate(health) {
             const loss = lossWithout(quorum, health, member);
             const refused = loss.refused ?? loss.warnings[0];
-            return refused ? [{ member: "refused", condition: refused }, ...downMembers(quorum, health)] : [];
+            // Its own missing container would shorten the wait, which an election after a long outage needs.
+            const down = downMembers(quorum, health).filter((one) => one.member !== member);
+            return refused ? [{ member: "refused", condition: refused }, ...down] : [];
           },
           again: "start the other members with npx consortium service start, and run pulumi up again",
         },
