@@ -32,9 +32,12 @@ export const revocationPublished: Scenario = {
     findings.expectOutput(await testEnv.pulumiError("up", "--skip-preview"), "npx consortium certs publish");
     fromBinary("published");
 
-    // The stack file loses the entry before an update has recorded it.
-    await testEnv.configure();
+    // The stack file loses the entry before an update has recorded it, and gets another change.
+    await testEnv.configure((config) => {
+      organizationOf(config, "Org5").users = ["User1", ...users, "Zoe"];
+    });
     const refusal = await testEnv.pulumiError("up", "--skip-preview");
+    await testEnv.configure();
     const [, remedy = ""] = /Run: npx consortium (certs revoke Ann@\S+ --key \S+)/.exec(refusal) ?? [];
     findings.expect(remedy !== "", `the update has not named the lost revocation: ${refusal.slice(-800)}`);
     await stack.consortium(...remedy.split(" "), "--yes");
