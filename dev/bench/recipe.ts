@@ -3,7 +3,7 @@
  *
  *     hosts, known_hosts                         one name and address per line; their pinned keys
  *     inventory.json                             the same hosts for Ansible, with roles and containers
- *     <host>/<role>/<container>/create.args      arguments of `docker create`, one per line
+ *     <host>/<role>/<container>/create.args      arguments of `docker create`, each ended by a NUL
  *     <host>/<role>/<container>/files.tar        configuration and keys, with their modes
  *     <host>/<role>/<container>/network.args     arguments of `docker network create`, if it uses a Docker network
  *     <host>/<role>/<container>/recipe.sha256    checksum of create.args and files, to recognise an existing container
@@ -116,7 +116,7 @@ export async function writeRecipe(folder: string, { stack, plan, inventory }: So
     if (!service) throw new Error(`${container.name} is in the state and not in the plan`);
     const own = join(folder, service.server, service.role, container.name);
     await mkdir(own, { recursive: true });
-    const words = `${createArguments(container).join("\n")}\n`;
+    const words = `${createArguments(container).join("\0")}\0`;
     await writeFile(join(own, "create.args"), words);
     for (const { name } of container.networksAdvanced)
       await writeFile(join(own, "network.args"), `${subnets.get(name) ?? ""}${name}\n`);

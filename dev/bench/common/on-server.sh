@@ -10,7 +10,7 @@ make() { # stdin: a tar with one directory per container: create.args, recipe.sh
       mapfile -t args < "$container/network.args"
       docker network inspect "${args[-1]}" > /dev/null 2>&1 || docker network create "${args[@]}" > /dev/null
     fi
-    mapfile -t args < "$container/create.args"
+    mapfile -t -d '' args < "$container/create.args"
     id=$(docker create --label "bench.recipe=$(cat "$container/recipe.sha256")" "${args[@]}")
     [ ! -f "$container/files.tar" ] || docker cp - "$id":/ < "$container/files.tar"
     docker start "$id" > /dev/null
