@@ -16,5 +16,7 @@ RUN sed -i 's/^\([[:space:]]*\)ulimit -.*/\1:/' /etc/init.d/docker \
 COPY init.sh /usr/local/sbin/lab-init
 COPY network.sh /usr/local/sbin/lab-network
 COPY promise.sh /usr/local/sbin/lab-promise
+COPY reboot.sh /usr/local/sbin/reboot
+RUN chmod 755 /usr/local/sbin/reboot
 COPY sshd.conf /etc/ssh/sshd_config.d/lab.conf
 ENTRYPOINT ["bash", "/usr/local/sbin/lab-init"]

@@ -31,6 +31,17 @@ if [ -f /sys/fs/cgroup/cgroup.controllers ]; then
 fi
 
 mkdir -p /run/sshd /run/lab
+# The kernel keeps running when a host reboots, so its own boot ID would never change.
+cat /proc/sys/kernel/random/uuid > /run/lab/boot_id
+mount --bind /run/lab/boot_id /proc/sys/kernel/random/boot_id || say "cannot replace the boot ID"
+
+# A server answers no packet for minutes while it reboots.
+if [ -s /etc/lab-boot-seconds ]; then
+  iptables -I INPUT -j DROP
+  sleep "$(cat /etc/lab-boot-seconds)"
+  iptables -D INPUT -j DROP
+fi
+
 # The default size takes more than a second for each host.
 [ -e /etc/ssh/ssh_host_rsa_key ] || ssh-keygen -q -t rsa -b 2048 -N '' -f /etc/ssh/ssh_host_rsa_key
 ssh-keygen -A > /dev/null
