@@ -38,6 +38,17 @@ export const clientCaFiles: PackageReader = {
   },
 };
 
+/** Reads the CRLs of one organisation's client CAs, whatever is wrong with other files. */
+export async function readClientCrls(
+  organization: string,
+  entries: FabricSettings["organizations"][string]["clientCas"],
+  directory: string,
+): Promise<{ readonly crls: readonly string[]; readonly findings: readonly Finding[] }> {
+  const files = new CaFiles(directory);
+  const { cas } = await readClientCas(organization, entries, files);
+  return { crls: cas?.crls ?? [], findings: files.findings };
+}
+
 /** Parses the CA files of one stack, and collects a finding for each invalid one. */
 class CaFiles {
   readonly findings: Finding[] = [];

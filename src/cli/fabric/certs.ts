@@ -76,7 +76,7 @@ const publish: CliCommand<object> = {
   expectsEdits: true,
   dryRun: "show whose keys would be revoked",
   json: "print the result as JSON",
-  run: (invocation) => planOperation(publishOperation, undefined, invocation),
+  run: (invocation) => planOperation(publishOperation, "stack file", invocation),
 };
 
 export const fabricCertificateCommands: ParentCommand["subcommands"] = [revoke, publish];

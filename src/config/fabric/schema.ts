@@ -95,7 +95,7 @@ const user = z
   .meta({ description: "`NAME` is short for `{ name: NAME }`." });
 
 /** A CA outside the stack, such as Fabric CA, whose certificates are clients of an organisation. */
-const clientCa = z.strictObject({
+export const clientCa = z.strictObject({
   certificateFile: text.meta({
     projectFile: true,
     description: "PEM file with the root CA and any intermediate CAs, relative to the project directory.",
