@@ -32,6 +32,19 @@ test("only keys in the consortium namespace are read", () => {
   expect(Object.keys(readStackFile(path).raw)).toEqual(["tier", "servers"]);
 });
 
+test.each([
+  { count: 1500, refused: [] },
+  { count: 2000, refused: [{ path: "fabric", rule: "too-large", found: expect.stringMatching(/^160 KiB/) }] },
+])("the settings of $count users are refused only if Linux cannot pass them on", ({ count, refused }) => {
+  const users = Array.from({ length: count }, (_, index) => ({
+    name: `employee${index}`,
+    attributes: { role: "teller", branch: "b" },
+  }));
+  const config = { "consortium:tier": "trial", "consortium:fabric": { organizations: { Org1: { users } } } };
+  const { refusals, findings } = readStackFile(written("large.yaml", JSON.stringify({ config })));
+  expect({ findings, refusals }).toMatchObject({ findings: [], refusals: refused });
+});
+
 test("a secret is replaced by a placeholder", () => {
   const path = written(
     "secret.yaml",

@@ -72,6 +72,7 @@ export function readStackFile(path: string, folder = dirname(path)): StackFile {
       ...keys.flatMap((key) => foreignFindings(key, project)),
       ...(project && stackFileIn(project, stack) === absolute ? ignoredFiles(absolute, project) : []),
       ...(project ? codeFindings(values, project) : []),
+      ...sizeFindings(values, config, project),
     ],
   };
   const unusable = Object.entries(values).flatMap(([name, value]) =>
@@ -122,6 +123,39 @@ function ignoredFiles(stackFile: string, project: PulumiProject): Finding[] {
         remedy: `move its settings to ${relative(project.folder, used)}, and delete it`,
       })),
   );
+}
+
+/** Linux's limit for one environment variable (MAX_ARG_STRLEN). */
+const variableBytes = 128 * 1024;
+
+/**
+ * Pulumi passes the configuration to the program in one variable, as a JSON map of texts. With a longer one, the program
+ * cannot start, so it cannot report this itself. A secret counts with its ciphertext, which is longer.
+ */
+function sizeFindings(
+  values: Readonly<Record<string, unknown>>,
+  config: Readonly<Record<string, unknown>>,
+  project: PulumiProject | undefined,
+): Finding[] {
+  const texts = [
+    ...Object.entries(config).filter(([key]) => settingOf(key, project) === undefined),
+    ...Object.entries(values).map(([name, value]) => [`${namespace}:${name}`, value] as const),
+  ].map(([key, value]) => [key, typeof value === "string" ? value : JSON.stringify(value)] as const);
+  const bytes = Buffer.byteLength(`PULUMI_CONFIG=${JSON.stringify(Object.fromEntries(texts))}`);
+  if (bytes < variableBytes) return [];
+  const [largest] = texts.reduce((a, b) => (b[1].length > a[1].length ? b : a));
+  return [
+    {
+      path: settingOf(largest, project) ?? largest,
+      rule: "too-large",
+      severity: "error",
+      message: "Pulumi cannot start the program with these settings on Linux",
+      found: `${Math.ceil(bytes / 1024)} KiB of settings, of which this is the largest`,
+      allowed: "less than 128 KiB",
+      remedy:
+        "shorten it. Many servers belong in consortium:inventory, and many users at a CA (docs/guides/scale.md)",
+    },
+  ];
 }
 
 /** Offline, only the text of the entry point shows that a program has its own settings. The program checks it too. */

@@ -9,6 +9,8 @@ import { listCertificates } from "../../src/cli/fabric/certs-rotate.js";
 import { withSetting } from "../../src/cli/stack-file/edit-stack-file.js";
 import type { Revocation } from "../../src/config/fabric/certificates.js";
 import { summarize } from "../../src/protocols/formats/certificate-summary.js";
+import { plainUpdate } from "../../src/topology/changes/update-conditions.js";
+import { planPki } from "../../src/topology/fabric/changes/pki/plan.js";
 import { reconcileRevocations } from "../../src/topology/fabric/changes/pki/revocation.js";
 import { unrecordedRevocations } from "../../src/topology/fabric/health/drift/revocations.js";
 import { issuedIn } from "../../src/topology/fabric/state/pki.js";
@@ -106,14 +108,44 @@ describe("validating the stack file against the state", () => {
     expect(plan.networks.fabric.revoked[0]?.serials).toEqual([eve.serial, renewed.serial].sort());
   });
 
-  test("deleting an applied revocation from the stack file changes nothing, and only the affected organisation's nodes have the CRL", () => {
+  test("deleting an applied revocation from the stack file changes nothing", () => {
     const issued = issuedIn(storedStatus([database([eve.certificate], [entry])]));
     const { plan } = reconcileRevocations(planWith([], []), issued);
     expect(plan).toEqual(reconcileRevocations(planWith([], [entry]), issued).plan);
-    const holders = plan.quorums
-      .flatMap(({ members }) => members)
-      .filter(({ files }) => files.some(({ path }) => path.endsWith("/msp/crls/crl.pem")));
-    expect(holders.map(({ name }) => name)).toEqual(["peer0.org1.example.com"]);
+  });
+
+  const ofAdmin = { ...entry, identity: "Admin@org1.example.com", key: "sha256:a", serials: ["a"] };
+  const ofPeer = { ...entry, identity: "peer9.org1.example.com", key: "sha256:b", serials: ["b"] };
+  test.each([
+    { of: "a user", recorded: {}, added: [entry], listed: [] },
+    { of: "an admin", recorded: {}, added: [ofAdmin], listed: [ofAdmin] },
+    { of: "a node and a user", recorded: {}, added: [entry, ofPeer], listed: [ofPeer] },
+    { of: "a user, after an admin", recorded: { revoked: [ofAdmin] }, added: [entry], listed: [ofAdmin] },
+    { of: "a user, by 0.3.0", recorded: { revoked: [entry] }, added: [], listed: [entry] },
+  ])("the revocation of $of: only the organisation's nodes list $listed.length", (row) => {
+    const update = (input: object, added: Revocation[]) => {
+      const status = storedStatus([storedRecord("fabric-ca-database", input)]);
+      const written = planWith([], []);
+      const networks = { fabric: { ...written.networks.fabric, revoked: added } };
+      const { plan } = reconcileRevocations({ ...written, networks }, issuedIn(status));
+      const { organizations, database } = planPki(
+        plan,
+        status,
+        plainUpdate(new Date(date), () => false),
+      );
+      const crls = organizations.find(({ organization }) => organization.name === "Org1")?.crls;
+      const holders = plan.quorums
+        .flatMap(({ members }) => members)
+        .filter(({ files }) => files.some(({ path }) => path.endsWith("/msp/crls/crl.pem")));
+      return { database, crls, holders: holders.map(({ name }) => name) };
+    };
+    const first = update({ certificates: [], revoked: [], ...row.recorded }, row.added);
+    expect(first.crls).toEqual({
+      local: row.listed,
+      published: [...(row.recorded.revoked ?? []), ...row.added],
+    });
+    expect(first.holders).toEqual(row.listed.length > 0 ? ["peer0.org1.example.com"] : []);
+    expect(update(first.database, [])).toEqual(first);
   });
 
   test.each([

@@ -333,11 +333,11 @@ test("CA rotations move Org1 to Vault and replace Org0's lost CA key; another co
   enter("trust");
   // The failed update has published this entry, but has not recorded it.
   Object.assign(fabric, { revoked: [revocationOf("User1@org1.example.com")] });
-  // Two CAs and the CRL of one, for each organisation.
+  // Two CAs and the channels' CRL of one, for each organisation. Org0's revoked admin is also in a local CRL.
   expect(await up()).toEqual([
     ...Array(4).fill("signer:Certificate"),
     ...Array(4).fill("signer:Key"),
-    ...Array(2).fill("signer:Signature"),
+    ...Array(3).fill("signer:Signature"),
   ]);
   await vault.write("transit/keys/Org1-ca-2/rotate");
   enter("reissue");

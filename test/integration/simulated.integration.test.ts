@@ -151,17 +151,20 @@ test.each<{ change: string; edit: (settings: Settings) => unknown; shows: RegExp
     edit: () => writeSource("USER 1000\n"),
     shows: /^source {3}cc1.*: \w{12} → \w{12} \([^)]*Dockerfile\)\n.*cc1 on ch1: a new package is approved/s,
   },
-  {
-    change: "a revocation",
-    edit({ fabric }) {
+  ...Object.entries({
+    Admin: /restart {2}peer0.org0.*MSP\/Org0MSP\/CRL\/\w+: none → revoked.*signers {2}Org0MSP$/s,
+    User1: /^(?!.*restart {2}).*MSP\/Org0MSP\/CRL\/\w+: none → revoked.*signers {2}Org0MSP$/s,
+  }).map(([user, shows]) => ({
+    change: `the revocation of ${user}`,
+    edit({ fabric }: Settings) {
       const revoked = issuedIn(statusIn(deployed))
         .certificates.map(summarize)
-        .filter(({ name }) => name === "User1@org0.example.com")
+        .filter(({ name }) => name === `${user}@org0.example.com`)
         .map(({ name, key, serial }) => ({ identity: name, key, date, serials: [serial] }));
       Object.assign(fabric, { revoked });
     },
-    shows: /restart {2}peer0.org0.*MSP\/Org0MSP\/CRL\/\w+: none → revoked.*signers {2}Org0MSP$/s,
-  },
+    shows,
+  })),
   {
     change: "the first phase of a CA rotation",
     edit: ({ fabric }) =>

@@ -28,7 +28,7 @@ export function organizationPki(planned: OrganizationPkiPlan, context: IssuerCon
   const admin = planned.ordererAdmin && issueOrdererAdmin(planned.ordererAdmin, issuers, tlsCa.bundle);
   // Last, so that a signer that fails earlier leaves the stored CRLs as the CA database records them.
   const [crl, otherCrl] = issuers.crls(ca, planned.crls.local, "crl");
-  const published = issuers.crls(ca, planned.crls.published, "partial-crl");
+  const published = issuers.crls(ca, planned.crls.published, "channel-crl");
   const files = {
     [material.ca(name)]: ca.issuing.authority.rootPem,
     [material.otherCa(name)]: ca.other?.authority.rootPem,

@@ -19,7 +19,7 @@ import {
   type RevokedCertificate,
   revokedCertificates,
   revokedIn,
-  withRemovedNodes,
+  toRevalidate,
 } from "../../topology/fabric/changes/pki/trust.js";
 import { ordererQuorum } from "../../topology/fabric/plan/ordering/orderer.js";
 import type { FabricPlan, PlannedOrganization, PlanWithFabric } from "../../topology/fabric/plan/types.js";
@@ -131,7 +131,7 @@ async function publishEntries(
     deadlineSeconds,
     records: { ...replicaLocation(plan), network: status.networkId ?? "" },
     volumes: { ...ledgerVolumes(plan), risks },
-    withRemovedNodes: withRemovedNodes(revoked, plan.services),
+    toRevalidate: toRevalidate(revoked, plan.services),
   };
   const secrets = { ...signersOf(plan, admins), crlsOf: crlSigner(fabric, status) };
   const results = await (await actions["publish-missing-crls"]()).run(spec, secrets);

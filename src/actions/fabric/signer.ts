@@ -201,9 +201,10 @@ export async function checkSigners(plan: PlanWithFabric, status: Status): Promis
     for (const key of keys) {
       const error = await checkKey(organization, key).catch(asSignerError);
       if (!error) continue;
-      // An interrupted update may have signed the CRL, which is its last signature.
-      const crl = `${organization.name}-${key.name.replace(key.kind, "ca")}-crl`;
-      const { content = "" } = actionNamed(storedSignatures(status).documents, crl)?.spec ?? {};
+      // An interrupted update may have signed the channels' CRL, which is its last signature. It may be the local one too.
+      const ca = `${organization.name}-${key.name.replace(key.kind, "ca")}`;
+      const stored = (name: string) => actionNamed(storedSignatures(status).documents, `${ca}-${name}`);
+      const { content = "" } = (stored("channel-crl") ?? stored("crl"))?.spec ?? {};
       const unsigned = unrecorded.filter(
         ({ serials }) => !listsSerials(Buffer.from(content, "base64"), serials),
       );

@@ -16,7 +16,7 @@ Reads the certificates from the Pulumi state, and compares the revoked ones with
   superseded     renewed or removed from the stack, but still accepted by the network
   expired        past its expiry date
   pending        revoked in the stack file, but no update has completed that. The channels accept it until certs publish or pulumi up
-  revoked        listed in the certificate revocation list (CRL) of every channel and local MSP
+  revoked        listed in the certificate revocation list (CRL) of every channel and, unless it is a user's, of every local MSP
   not-in-force   revoked, but accepted by a channel whose ledger has returned to older data; run pulumi up
   unconfirmed    revoked, but too few nodes could be read to confirm that
   retired        replaced by a rotation, on the date that --json gives; the network accepts it for as long as it trusts the issuer

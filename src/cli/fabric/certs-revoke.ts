@@ -7,7 +7,7 @@ import { openStack } from "../../operations/stack/open.js";
 import { settingsLocation } from "../../operations/stack/project.js";
 import type { StackRef } from "../../operations/stack/stack-ref.js";
 import { logProgress, logWarning } from "../../runtime/scope.js";
-import { latestKey } from "../../topology/fabric/changes/pki/issued.js";
+import { isClient, latestKey } from "../../topology/fabric/changes/pki/issued.js";
 import {
   consenterRemedy,
   identitiesOf,
@@ -50,7 +50,9 @@ export function revokeIdentity(
     if (serials.includes(serial))
       logProgress(`  certificate ${serial}, valid until ${notAfter.slice(0, 10)}`);
   logProgress(
-    `  pulumi up restarts the nodes of ${planned.organization} one at a time and updates the channels; pulumi preview warns if this would cause an outage`,
+    isClient(identity)
+      ? "  pulumi up updates the channels and restarts no node, so an open stream of chaincode events continues (docs/reference/revocations.md)"
+      : `  pulumi up restarts the nodes of ${planned.organization} one at a time and updates the channels; pulumi preview warns if this would cause an outage`,
   );
   for (const warning of planned.warnings) logWarning(`${warning}`);
 

@@ -7,8 +7,9 @@ import { planRevocation, revokeIdentity } from "./certs-revoke.js";
 
 const revokeDetails = `
 Adds the identity's keys to fabric.revoked in the stack file. On a terminal, it then offers to run certs publish, after
-which the channels reject every certificate of these keys. The next pulumi up publishes them too, updates the local MSP
-of each of the organisation's nodes, and restarts those nodes one at a time. A published revocation is permanent.
+which the channels reject every certificate of these keys. The next pulumi up publishes them too. For an admin or a
+node, it also updates the local MSP of the organisation's nodes, and restarts them one at a time. Revoking a user restarts
+no node. A published revocation is permanent.
 
 If the identity remains in the stack file, it gets a new key. To remove a user instead, delete the user from the
 organisation's users in the stack file before you run pulumi up.

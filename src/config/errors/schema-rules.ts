@@ -6,7 +6,8 @@ const source = "the schema (consortium.schema.json)";
 const holds = {
   file: "the stack file and the files that it refers to must be readable",
   yaml: "the stack file and its inventory must be valid YAML without duplicate keys, which Pulumi and the CLI read alike",
-  "too-large": "a file must not exceed 1 MiB, 50,000 values (with aliases expanded) or 32 nesting levels",
+  "too-large":
+    "a file must not exceed 1 MiB, 50,000 values (with aliases expanded) or 32 nesting levels. Settings of 128 KiB or more block only `validate` and updates",
   "stack-name": "the stack name must be valid for both Pulumi and Docker",
   "stack-file": "the stack file must have a `config:` section with keys in the `consortium` namespace",
   namespace: "every key must have a correctly spelt namespace",

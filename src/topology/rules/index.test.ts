@@ -48,6 +48,7 @@ test("exactly these warnings can be accepted", () => {
     "kafka-heap",
     "kafka-plaintext",
     "load-balancer-open",
+    "many-users",
     "orderer-single",
     "orderer-zones",
     "overlay-missing",

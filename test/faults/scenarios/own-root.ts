@@ -7,7 +7,7 @@ import { openSslRoot } from "../../support/own-root.js";
 import type { Scenario } from "../scenario.js";
 import { artifactDirectory, summaryText } from "../test-environment.js";
 import { underLoad } from "../under-load.js";
-import { expectAccess, steal } from "./revoked.js";
+import { expectAccess, retired, steal } from "./revoked.js";
 
 const user = "User1@org5.example.com";
 
@@ -61,7 +61,7 @@ export const ownRoot: Scenario = {
     await testEnv.up();
     await expectAccess(stage, revoked, ["mychannel"], "denied");
 
-    const old = await steal(testEnv, [user, "Admin@org5.example.com"]);
+    const old = retired(await steal(testEnv, [user, "Admin@org5.example.com"]));
     for (const phase of ["trust", "reissue", "complete"]) {
       for (const organization of ["Org1", "Org5"])
         await stack.consortium("certs", "rotate-ca", organization, "--yes");

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import type { Revocation } from "../../../src/config/fabric/certificates.js";
 import { fingerprintOf, summarize } from "../../../src/protocols/formats/certificate-summary.js";
 import { statusIn } from "../../../src/state/status.js";
+import { isClient } from "../../../src/topology/fabric/changes/pki/issued.js";
 import { changedContainers } from "../../e2e/support/hosts.js";
 import { GatewayPeer, peersOf, type UserCredentials } from "../../support/load/gateway-peer.js";
 import { type Edit, organizationOf, redefineChaincode } from "../edits.js";
@@ -28,7 +29,8 @@ export const revoked: Scenario = {
   name: "revoked",
   title:
     "a user with a renewed certificate, two admins, a peer and an orderer are revoked; then the stack file is reverted and a channel is added",
-  holds: "the stolen certificates are rejected by both channels and the local MSPs; nothing is lost",
+  holds:
+    "both channels reject the stolen certificates, and the local MSPs those of admins and nodes; revoking the user restarts nothing; nothing is lost",
   starts: "network",
   testEnv: "raftKept",
   async run(stage) {
@@ -54,6 +56,15 @@ export const revoked: Scenario = {
       withoutEve(config);
       config["consortium:fabric"].revoked = recorded.revoked;
     });
+    const running = await testEnv.containers();
+    await testEnv.up("--skip-preview=false");
+    const forUser = changedContainers(running, await testEnv.containers());
+    findings.expect(forUser.length === 0, `the revocation of a user replaced ${forUser.join(", ")}`);
+    const ofEve = stolen.filter(({ name }) => name === eve);
+    await expectAccess(stage, ofEve, ["mychannel"], "denied");
+    // docs/reference/revocations.md states that the key can still list a peer's channels.
+    await expectAccess(stage, ofEve, [], "granted");
+
     for (const identity of [admin, peer, "Admin@example.com", "orderer1.example.com"])
       await testEnv.stack.consortium("certs", "revoke", identity, "--yes");
     await underLoad("revoked", stage, async () => {
@@ -135,7 +146,7 @@ export const kafkaRevoked: Scenario = {
   name: "kafka-revoked",
   title:
     "two admins and a peer are revoked, and a channel is added; then a user is revoked while that channel is removed from the stack file",
-  holds: "the stolen certificates are rejected by both channels and the local MSPs",
+  holds: "both channels reject the stolen certificates, and the local MSPs those of admins and nodes",
   starts: "network",
   testEnv: "kafkaTls",
   async run(stage) {
@@ -160,7 +171,11 @@ export const kafkaRevoked: Scenario = {
   },
 };
 
-export type Credentials = UserCredentials & { readonly name: string };
+export type Credentials = UserCredentials & { readonly name: string; readonly isRetired?: true };
+
+/** Marks credentials whose CA a rotation removes. */
+export const retired = (all: readonly Credentials[]): Credentials[] =>
+  all.map((one) => ({ ...one, isRetired: true }));
 
 /** Reads the current certificates and keys of Org5 identities, by resource name prefix. */
 export async function steal({ stack }: TestEnvironment, names: readonly string[]): Promise<Credentials[]> {
@@ -175,7 +190,10 @@ export async function steal({ stack }: TestEnvironment, names: readonly string[]
   });
 }
 
-/** Queries every peer on each channel. With `localMsp`, also queries Org5's peers without a channel. */
+/**
+ * Queries every peer on each channel. With `localMsp`, also queries Org5's peers without a channel. That query is left out
+ * for a revoked user, whom no local CRL lists.
+ */
 export async function expectAccess(
   { testEnv, findings }: ScenarioContext,
   identities: readonly Credentials[],
@@ -191,8 +209,11 @@ export async function expectAccess(
       })),
     ),
   );
+  let queries = 0;
   for (const identity of identities)
     for (const { node, channel } of targets) {
+      if (!channel && expected === "denied" && isClient(identity.name) && !identity.isRetired) continue;
+      queries += 1;
       const connection = new GatewayPeer(node, identity);
       const query = channel
         ? connection.query(channel, "qscc", ["GetChainInfo", channel])
@@ -207,5 +228,5 @@ export async function expectAccess(
         `${identity.name} at ${node.name}, ${channel || "local MSP"}: ${result}`,
       );
     }
-  findings.note(`ran ${identities.length * targets.length} queries for which access must be ${expected}`);
+  findings.note(`ran ${queries} queries for which access must be ${expected}`);
 }

@@ -11,7 +11,7 @@ import { interruptUp } from "../interrupt.js";
 import type { Scenario, ScenarioContext } from "../scenario.js";
 import { summaryText, type TestEnvironment } from "../test-environment.js";
 import { underLoad } from "../under-load.js";
-import { expectAccess, steal } from "./revoked.js";
+import { expectAccess, retired, steal } from "./revoked.js";
 
 const admin = "Admin@org5.example.com";
 const peer = "foo27.org5.example.com";
@@ -75,7 +75,7 @@ async function rotateKeys(stage: ScenarioContext): Promise<void> {
 
 async function rotateCas(stage: ScenarioContext, killAt: RegExp): Promise<void> {
   const { testEnv, findings } = stage;
-  const stolen = await steal(testEnv, [admin, "User1@org5.example.com", `${peer}-identity`]);
+  const stolen = retired(await steal(testEnv, [admin, "User1@org5.example.com", `${peer}-identity`]));
   const before = await servedCertificates(testEnv);
   for (const expected of ["trust", "reissue", "complete"]) {
     // The repeated call must not skip a phase.

@@ -40,13 +40,13 @@ export interface AllChannelsSpec extends MissingCrlsSpec {
   readonly channels: readonly string[];
   readonly records: NetworkLocation;
   readonly volumes: Parameters<typeof recordLateExposure>[0];
-  /** The MSP IDs that have revoked a node which is no longer deployed. */
-  readonly withRemovedNodes: readonly string[];
+  /** The MSP IDs that have revoked a user, or a node which is no longer deployed. */
+  readonly toRevalidate: readonly string[];
 }
 
 /** Runs {@link publishMissing} for each channel. Its secrets hold a function, so it runs only in the caller's process. */
 export const publishMissingCrls = {
-  run: ({ channels, records, volumes, withRemovedNodes, ...spec }, secrets) =>
+  run: ({ channels, records, volumes, toRevalidate, ...spec }, secrets) =>
     withRuntime(async (runtime) => {
       const record = {
         lost: oneAtATime((channel, lost) => recordLateExposure(volumes, channel, lost)),
@@ -54,12 +54,12 @@ export const publishMissingCrls = {
       };
       return inParallel(4, channels, async (channel) => {
         const result = await publishMissing(channel, spec, record, secrets, runtime);
-        for (const mspId of result.error === undefined ? withRemovedNodes : [])
+        for (const mspId of result.error === undefined ? toRevalidate : [])
           await orderersOf(channel, spec, secrets, runtime)
             .then((orderers) => revalidatePeers(orderers, mspId))
             .catch((cause: unknown) =>
               logWarning(
-                `${channel}: a restarted peer may find no other endorser until the next block: ${messageOf(cause)}`,
+                `${channel}: the peers may still gossip with a revoked key, and a restarted peer may find no other endorser. Repeat npx consortium certs publish: ${messageOf(cause)}`,
               ),
             );
         return result;

@@ -1,7 +1,8 @@
 /**
  * Peers keep gossiping the channel state of a removed peer. A peer that restarts after that peer's revocation drops the
- * rest of each snapshot at its entry, and finds no other endorser until the next block. Peers delete such an entry only
- * when anchor peers change (Fabric, gossip/gossip/channel/channel.go and gossip/service/eventer.go).
+ * rest of each snapshot at its entry, and finds no other endorser until the next block. A user's key that has joined the
+ * gossip as a peer would keep getting new blocks, because no local CRL lists it. Peers delete such an entry only when
+ * anchor peers change (Fabric, gossip/gossip/channel/channel.go and gossip/service/eventer.go).
  */
 
 import { withAnchors } from "../../../protocols/fabric/blocks/anchors.js";

@@ -9,7 +9,7 @@ import type { MessagingCluster } from "./types.js";
 export const material = {
   /** Certificate of an organisation's identity CA, or of its root if it is an intermediate. */
   ca: (organization: string) => `${organization}/ca`,
-  /** CRL of an organisation's identity CA. It exists once a key is revoked. */
+  /** Local CRL of an organisation's identity CA. It exists once the key of an admin or a node is revoked. */
   crl: (organization: string) => `${organization}/crl`,
   /** During a CA rotation: the identity CA that is trusted, but issues no certificates. */
   otherCa: (organization: string) => `${organization}/other-ca`,

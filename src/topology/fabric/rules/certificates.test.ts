@@ -3,7 +3,7 @@ import { fabricWith, pathsOf, settingsWith } from "../../../../test/support/topo
 import { certificateDrift } from "../../health/drift/certificates.js";
 import { leafLifetime } from "../../networks.js";
 import { planNetwork } from "../../plan/plan.js";
-import { certificateLifetime, revokedOrganization } from "./certificates.js";
+import { certificateLifetime, manyUsers, revokedOrganization } from "./certificates.js";
 
 const stack = (changes: Record<string, unknown>) => ({
   ...settingsWith(changes),
@@ -48,4 +48,12 @@ test("a revoked identity must belong to an organisation of the stack", () => {
   expect(pathsOf(revokedOrganization, stack({ "fabric.revoked": revoked }))).toEqual([
     "fabric.revoked[2].identity",
   ]);
+});
+
+test.each([
+  { count: 50, paths: [] },
+  { count: 51, paths: ["fabric.organizations.Org1.users"] },
+])("an organisation with $count users gets a warning at $paths", ({ count, paths }) => {
+  const users = Array.from({ length: count }, (_, index) => `user${index}`);
+  expect(pathsOf(manyUsers, stack({ "fabric.organizations.Org1.users": users }))).toEqual(paths);
 });

@@ -114,3 +114,24 @@ export const clientCaServer: Rule<FabricStack> = {
       }),
     ),
 };
+
+/** An update with 500 users took 5.4 GB of memory, and a preview 30 s of CPU time. */
+const mostUsers = 50;
+
+export const manyUsers: Rule<FabricStack> = {
+  id: "many-users",
+  severity: "warning",
+  holds: `an organisation should list at most ${mostUsers} users`,
+  source: "project rule: each user has three or more Pulumi resources, and joins and leaves by an update",
+  check: ({ fabric }, at) =>
+    Object.entries(fabric.organizations)
+      .filter(([, { users }]) => users.length > mostUsers)
+      .map(([organization, { users }]) =>
+        at(["fabric", "organizations", organization, "users"], {
+          message: "every listed user makes each preview and update slower and larger",
+          found: `${users.length} users`,
+          allowed: `at most ${mostUsers}`,
+          remedy: `deploy Fabric CA with fabric.organizations.${organization}.fabricCa: SERVER, where users enrol without an update (docs/guides/fabric-ca.md)`,
+        }),
+      ),
+};

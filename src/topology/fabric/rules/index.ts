@@ -17,7 +17,7 @@ import { admissionOutage } from "./admission.js";
 import { channelRedundancy } from "./availability.js";
 import { batchPair, batchPreferred, batchSizes } from "./batch.js";
 import { bftFindings, bftRuleGroup, bftVersion } from "./bft.js";
-import { certificateLifetime, clientCaServer, revokedOrganization } from "./certificates.js";
+import { certificateLifetime, clientCaServer, manyUsers, revokedOrganization } from "./certificates.js";
 import { chaincodePolicy } from "./chaincode-policy.js";
 import { chaincodeBuild, chaincodeIndex, chaincodeSource } from "./chaincodes.js";
 import { channelName, channelOrganizations, channelPeers } from "./channel-organizations.js";
@@ -62,6 +62,7 @@ const stackRules: readonly Rule<FabricStack>[] = [
   certificateLifetime,
   revokedOrganization,
   clientCaServer,
+  manyUsers,
   chaincodeSource,
   chaincodeBuild,
 ];

@@ -29,11 +29,13 @@ export function mergeCaDatabases(saved: StateExport, current: StateExport): Stat
   if (!old || !now) return saved;
   const both = [old, now].map(({ outputs }) => outputs?.input as CaDatabase);
   const clientCrls = [...new Set(both.flatMap((one) => one.clientCrls ?? []))];
+  const channelOnly = [...new Set(both.flatMap((one) => one.channelOnly ?? []))];
   const input = {
     ...both[0],
     certificates: [...new Set(both.flatMap(({ certificates }) => certificates))].sort(),
     // The next update merges the entries of one key.
     revoked: both.flatMap(({ revoked }) => revoked),
+    ...(channelOnly.length > 0 ? { channelOnly } : {}),
     ...(clientCrls.length > 0 ? { clientCrls } : {}),
   };
   return withChanges(saved, [old], { inputs: { ...old.inputs, input }, outputs: { ...old.outputs, input } });

@@ -1,8 +1,9 @@
 import { expect } from "vitest";
 import { interruptUp } from "../../../faults/interrupt.js";
-import { expectAccess, steal } from "../../../faults/scenarios/revoked.js";
+import { expectAccess, retired, steal } from "../../../faults/scenarios/revoked.js";
 import { servedCertificates } from "../../../faults/scenarios/rotated.js";
 import { pickRandom } from "../../../faults/seeded-random.js";
+import { changedContainers } from "../../support/hosts.js";
 import { channels, killAtOneOf, orderers, type Stage, type StageContext, status } from "../stage.js";
 
 /** Returns the nodes that present another TLS key after `work`. */
@@ -47,7 +48,7 @@ function caRotationPhase(phase: string, update: Stage["run"]): Stage {
 export const caRotation: readonly Stage[] = [
   caRotationPhase("trust", async ({ testEnv, history, vault }) => {
     await vault.createKeys("org5", "ca-2", "tlsca-2", "admin-2");
-    history.retired = await steal(testEnv, ["User1@org5.example.com"]);
+    history.retired = retired(await steal(testEnv, ["User1@org5.example.com"]));
     await testEnv.up();
   }),
   caRotationPhase("reissue", async (context) => {
@@ -82,7 +83,11 @@ export const revocation: Stage = {
     expect(published).toEqual(
       expect.arrayContaining(channels.map((one) => `${one} has the revocations of ${user}`)),
     );
+    const before = await testEnv.containers();
     await testEnv.up();
+    // The exporters get the number of revocations that a channel must have.
+    const replaced = changedContainers(before, await testEnv.containers());
+    expect(replaced.filter((name) => !name.includes("exporter"))).toEqual([]);
     history.denied.push(...stolen);
     expect((await status(context)).next).toEqual([`npx consortium backup create --stack ${stack.name}`]);
     history.isBackupDue = true;

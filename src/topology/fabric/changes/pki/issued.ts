@@ -13,6 +13,8 @@ export interface CaDatabase {
   /** PEM, sorted. */
   readonly certificates: readonly string[];
   readonly revoked: readonly Revocation[];
+  /** Fingerprints of the revoked keys that no local MSP lists. Absent if there is none. */
+  readonly channelOnly?: readonly string[] | undefined;
   /**
    * Fingerprints of the generated keys that applications could have before their users got a `csr`. The state has a key for
    * every user, but exports it only while the user has no `csr`. Absent if there is none.
@@ -98,4 +100,18 @@ export type KeyRecord = keyof typeof keyRecordSuffixes;
 /** Returns the revocations that have not reached every node and channel. */
 export function pendingRevocations({ revoked, enforced }: Issued): Revocation[] {
   return revoked.filter(({ serials }) => serials.some((one) => !enforced.includes(one)));
+}
+
+/** Checks whether an identity of the stack's own CAs has the role `client`. */
+export const isClient = (identity: string): boolean => /^(?!Admin@)\S+@/.test(identity);
+
+/**
+ * Returns the entries of the nodes' local CRLs, which a node reads only at its start. They guard a peer's admin calls and
+ * its gossip (Fabric, core/aclmgmt/defaultaclprovider.go and internal/peer/gossip/mcs.go). Only the channels give a client
+ * access to a ledger, so its entry restarts no node. One that the nodes already have stays.
+ */
+export function localRevocations(revoked: readonly Revocation[], recorded?: CaDatabase): Revocation[] {
+  const isListed = (key: string) =>
+    recorded?.revoked.some((one) => one.key === key) && !recorded.channelOnly?.includes(key);
+  return revoked.filter(({ identity, key }) => !isClient(identity) || isListed(key));
 }

@@ -13,7 +13,7 @@ import type { PlannedOrganization, PlanWithFabric } from "../../plan/types.js";
 import { issuedIn } from "../../state/pki.js";
 import type { ConsenterKeys } from "./consenter-keys.js";
 import type { IdentityKey, RetiredCertificate } from "./issued.js";
-import { domainOf, nextGeneration } from "./issued.js";
+import { domainOf, localRevocations, nextGeneration } from "./issued.js";
 import type { Publication } from "./publication.js";
 import { hasRevokedKey } from "./revocation.js";
 import { casOf } from "./rotation.js";
@@ -152,7 +152,10 @@ export function planOrganizationPki(
         ...(proposed ? [proposed] : []),
       ]),
     ],
-    crls: { local: revoked, published: publication.published.filter(isOwn) },
+    crls: {
+      local: localRevocations(revoked, issuedIn(status)),
+      published: publication.published.filter(isOwn),
+    },
   };
 }
 

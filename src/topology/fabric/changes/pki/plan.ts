@@ -10,7 +10,7 @@ import { issuedIn } from "../../state/pki.js";
 import { recordClientCas } from "./client-cas.js";
 import type { ConsenterKeys } from "./consenter-keys.js";
 import { planConsenterKeys } from "./consenter-keys.js";
-import type { CaDatabase, Issued, RetiredCertificate } from "./issued.js";
+import { type CaDatabase, type Issued, localRevocations, type RetiredCertificate } from "./issued.js";
 import type { OrganizationPkiPlan } from "./organization-plan.js";
 import { planOrganizationPki } from "./organization-plan.js";
 import type { Publication } from "./publication.js";
@@ -71,10 +71,13 @@ function nextDatabase(
 ): CaDatabase {
   const earlier = Object.entries(issued.intermediateCas ?? {}).filter(([name]) => !isCancelled(fabric, name));
   const intermediateCas = { ...Object.fromEntries(earlier), ...trustedChains(fabric) };
+  const local = localRevocations(fabric.revoked, issued);
+  const channelOnly = fabric.revoked.filter((one) => !local.includes(one)).map(({ key }) => key);
   return {
     certificates: issued.certificates,
     ...(Object.keys(intermediateCas).length > 0 && { intermediateCas }),
     revoked: fabric.revoked,
+    ...(channelOnly.length > 0 && { channelOnly }),
     ...(issued.exportedKeys && { exportedKeys: issued.exportedKeys }),
     ...recordClientCas(fabric, issued),
     ...(fabric.caRotations && { caRotations: fabric.caRotations }),

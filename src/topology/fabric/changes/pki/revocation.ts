@@ -14,7 +14,7 @@ import { type Rule, runRules } from "../../../rules/rule.js";
 import { material, withMspFiles } from "../../plan/material.js";
 import type { FabricPlan, PlannedOrganization, PlanWithFabric } from "../../plan/types.js";
 import { clientCaRules, withRecordedCrls } from "./client-cas.js";
-import { domainOf, type Issued, latestKey } from "./issued.js";
+import { type CaDatabase, domainOf, type Issued, latestKey, localRevocations } from "./issued.js";
 import { casOf, intermediateCaKept, rotationRules, trustedChains } from "./rotation.js";
 import { signerRules } from "./signer-keys.js";
 import { earlierKeyValid, replacedNodeKeys } from "./unnamed-keys.js";
@@ -53,12 +53,14 @@ export function mergeRevocations(
 export function withLocalMsps<Part extends Pick<Plan, "services" | "quorums">>(
   part: Part,
   fabric: FabricPlan,
+  recorded?: CaDatabase,
 ): Part {
+  const local = localRevocations(fabric.revoked, recorded);
   const amend = (service: PlannedService): PlannedService => {
     const organization = organizationOf(fabric, service.name);
     if (!organization) return service;
     const { name, domain } = organization;
-    const revoked = fabric.revoked.filter(({ identity }) => domainOf(identity) === domain);
+    const revoked = local.filter(({ identity }) => domainOf(identity) === domain);
     const isRotating = casOf(fabric, name).other !== undefined;
     const intermediates = Object.values(trustedChains(fabric, [organization])).flatMap((chain) =>
       chain.slice(0, -1),
@@ -108,7 +110,7 @@ export function reconcileRevocations(
   const revoked = mergeRevocations(entries, certificates);
   const fabric = withRecordedCrls({ ...written, revoked }, issued);
   return {
-    plan: withLocalMsps({ ...plan, networks: { ...plan.networks, fabric } }, fabric),
+    plan: withLocalMsps({ ...plan, networks: { ...plan.networks, fabric } }, fabric, issued),
     findings: runRules(rules, { stack: plan.stack, written, fabric, issued, certificates, revoked }, [
       "fabric",
     ]),

@@ -24,6 +24,7 @@ import {
   domainOf,
   type Issued,
   latestKey,
+  localRevocations,
   pendingRevocations,
   type RetiredCertificate,
 } from "./issued.js";
@@ -134,7 +135,9 @@ export function pendingRotations(fabric: FabricPlan, status: Status): PendingRot
   const revoked = pendingRevocations(issued);
   const identities = [...new Set(revoked.map(({ identity }) => identity))];
   const nodes = organizationsOf(fabric)
-    .filter(({ domain }) => identities.some((one) => domainOf(one) === domain))
+    .filter(({ domain }) =>
+      localRevocations(revoked, issued).some((one) => domainOf(one.identity) === domain),
+    )
     .flatMap(({ peers, orderers }) => [...peers, ...orderers])
     .filter((name) => changed(`${name}-in-sync`) < changed(caDatabaseName));
   const local = nodes.length > 0 ? `; the local CRL is pending on ${nodes.join(", ")}` : "";

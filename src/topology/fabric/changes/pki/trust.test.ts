@@ -4,7 +4,7 @@ import { issueCrl } from "../../../../../test/support/protocols/blocks/signed.js
 import { testCa } from "../../../../../test/support/test-ca.js";
 import { channelRoot } from "../../../../protocols/fabric/blocks/channel-groups.js";
 import { keyFingerprint } from "../../../../protocols/fabric/blocks/policy/identity.js";
-import { notInForce, withRemovedNodes } from "./trust.js";
+import { notInForce, toRevalidate } from "./trust.js";
 
 const ca = await testCa();
 const eve = {
@@ -39,9 +39,11 @@ test.each([
   { identity: "peer1.org1.io", wasEnforced: false, mspIds: ["Org1MSP"] },
   { identity: "peer1.org1.io", wasEnforced: true, mspIds: [] },
   { identity: "peer0.org1.io", wasEnforced: false, mspIds: [] },
-  { identity: "Eve@org1.io", wasEnforced: false, mspIds: [] },
+  { identity: "Eve@org1.io", wasEnforced: false, mspIds: ["Org1MSP"] },
+  { identity: "Eve@org1.io", wasEnforced: true, mspIds: [] },
+  { identity: "Admin@org1.io", wasEnforced: false, mspIds: [] },
   { identity: "clients of ca", wasEnforced: false, mspIds: [] },
-])("the revocation of $identity, enforced $wasEnforced, concerns removed nodes of $mspIds", (row) => {
+])("the revocation of $identity, enforced $wasEnforced, makes peers revalidate $mspIds", (row) => {
   const revoked = [{ ...row, mspId: "Org1MSP", serial: "1", cas: [] }];
-  expect(withRemovedNodes(revoked, [{ name: "peer0.org1.io" }])).toEqual(row.mspIds);
+  expect(toRevalidate(revoked, [{ name: "peer0.org1.io" }])).toEqual(row.mspIds);
 });

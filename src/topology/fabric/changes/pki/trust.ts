@@ -18,7 +18,7 @@ import { issuedIn } from "../../state/pki.js";
 import { deployedFabric } from "../../state/status.js";
 import { managedSettings } from "../managed.js";
 import { clientCasOf, withRecordedCrls } from "./client-cas.js";
-import { domainOf, type Issued, pendingRevocations } from "./issued.js";
+import { domainOf, type Issued, isClient, pendingRevocations } from "./issued.js";
 import { mergeRevocations } from "./revocation.js";
 import { organizationsOf } from "./rotation.js";
 
@@ -89,17 +89,21 @@ export function revokedCertificates(
   });
 }
 
-/** Returns the MSP IDs of the nodes that have left the stack, and whose revocation no update has completed. */
-export function withRemovedNodes(
+/**
+ * Returns the MSP IDs of the users and removed nodes whose revocation no update has completed. Peers may still have such a
+ * key as a member of a channel's gossip, which accepts every role.
+ */
+export function toRevalidate(
   revoked: readonly RevokedCertificate[],
   services: readonly { readonly name: string }[],
 ): string[] {
-  // The name of a user has an @, and that of a client CA has spaces.
-  const removed = revoked.filter(
-    ({ identity, wasEnforced }) =>
-      !wasEnforced && !/[@ ]/.test(identity) && services.every(({ name }) => name !== identity),
+  // The name of an admin has an @, and that of a client CA has spaces.
+  const isRemovedNode = (identity: string) =>
+    !/[@ ]/.test(identity) && services.every(({ name }) => name !== identity);
+  const pending = revoked.filter(
+    ({ identity, wasEnforced }) => !wasEnforced && (isClient(identity) || isRemovedNode(identity)),
   );
-  return [...new Set(removed.map(({ mspId }) => mspId))];
+  return [...new Set(pending.map(({ mspId }) => mspId))];
 }
 
 /** Returns those that a channel accepts: it trusts their CA, and its CRLs lack them. */
