@@ -10,7 +10,7 @@ import { localAddress } from "../../src/runtime/host.js";
 import { asHost } from "../../src/runtime/pod.js";
 import { monitoringType } from "../../src/state/component.js";
 import { warningDays } from "../../src/topology/health/drift/certificates.js";
-import { leafLifetime } from "../../src/topology/networks.js";
+import { exportables, leafLifetime } from "../../src/topology/networks.js";
 import { withAlertmanagerDefaults } from "../../src/topology/plan/monitoring/alertmanager.js";
 import { monitoringPhase } from "../../src/topology/plan/monitoring/roles.js";
 import { monitoringMaterial } from "../../src/topology/plan/monitoring/service-parts.js";
@@ -64,9 +64,13 @@ export class Monitoring extends pulumi.ComponentResource implements MonitoringOu
       .all([args.certificates, pulumi.output(expiry)])
       .apply(([a, b]) => ({ ...a, ...b }));
 
-    const monitored = (entry: readonly [string, string]): MonitoredCertificate => {
-      const expiresMs = Date.parse(entry[1]);
-      return { name: entry[0], expiresMs, warnsMs: expiresMs - warningDays(entry[0], lifetime) * 86_400_000 };
+    const exportable = new Map(
+      exportables(plan).map(({ resource: _resource, from: _from, ...one }) => [one.certificate, one]),
+    );
+    const monitored = ([holder, notAfter]: readonly [string, string]): MonitoredCertificate => {
+      const expiresMs = Date.parse(notAfter);
+      const warnsMs = expiresMs - warningDays(holder, lifetime) * 86_400_000;
+      return { name: holder, expiresMs, warnsMs, exportable: exportable.get(holder) };
     };
     material.set(monitoringMaterial.script, pulumi.output(readBundled("exporter.mjs")));
     material.set(

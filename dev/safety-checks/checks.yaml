@@ -1361,3 +1361,11 @@ src/program/quorum/channel-rollout.ts:
     nth: 2
     test: test/resources/unsafe-nodes.test.ts
     title: finishes availability-check .* a peer's pod
+
+src/cli/commands/sdk.ts:
+  - call: if (keyIn(present)
+    test: src/cli/commands/sdk.test.ts
+    title: another key .* shop
+  - call: if (!hasOwnKey
+    test: src/cli/commands/sdk.test.ts
+    title: another key .* empty

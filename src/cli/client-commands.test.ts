@@ -4,7 +4,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { selecting } from "../../test/support/cli/cli.js";
+import { testCa } from "../../test/support/test-ca.js";
 import { fabricPlanOf, referenceStack } from "../../test/support/topology/stack.js";
+import { summarize } from "../protocols/formats/certificate-summary.js";
 import { ConnectionPool } from "../runtime/connection-pool.js";
 import { connectionProfile } from "../topology/fabric/plan/profile.js";
 import { verifyAll } from "./commands/verify.js";
@@ -29,8 +31,10 @@ const profiles = plan.networks.fabric.organizations
     "Org1",
     connectionProfile(plan, organization, { peers: { Org1: "CA" }, orderers: "CA" }),
   ]);
-const user = { certificate: "CRT", key: "SECRET" };
-const credentials = { peers: ["10.0.1.21:20200"], ca: "CA", certificate: "CRT", key: "SECRET" };
+const { certificate, serial } = await (await testCa()).issue("Shop@org1.example.com");
+const { notAfter } = summarize(certificate);
+const user = { certificate, key: "SECRET" };
+const credentials = { peers: ["10.0.1.21:20200"], ca: "CA", certificate, key: "SECRET" };
 pulumi.outputs = {
   operations: {
     stack: "dev",
@@ -38,7 +42,7 @@ pulumi.outputs = {
       {
         name: "Org1",
         identities: { Admin: user, Shop: user },
-        requested: { App: "CRT" },
+        requested: { App: certificate },
         caCertificate: "CA",
         peers: [{ name: "a" }],
       },
@@ -135,7 +139,11 @@ test.each([
     const ignored = execFileSync("git", ["ls-files", "-io", "--exclude-standard"], { cwd: inOut("") });
     expect(String(ignored).trim().split("\n")).toEqual(keys);
     const event = JSON.parse(readFileSync(join(folder, ".consortium/events.jsonl"), "utf8"));
-    expect(event.arguments).toEqual({ organization: line.split(" ")[1], ...audit });
+    expect(event.arguments).toEqual({ organization: line.split(" ")[1], ...audit, serial, notAfter });
+    const name = "user" in audit ? "Shop_org1.example.com" : `fisco_sdk_${line.split(" ")[1]}`;
+    expect(onServer.mock.lastCall?.[2]).toMatch(
+      new RegExp(`echo ${Date.parse(notAfter)} .*export.${name}.`, "s"),
+    );
     await expect(run(stack, line)).rejects.toThrow("is not empty");
   },
 );
@@ -223,8 +231,19 @@ test.each([
   expect(readdirSync(folder)).not.toContain("out");
   onServer.mockResolvedValueOnce("");
   expect(await run(stack, line)).toContain("Exported");
-  expect(onServer.mock.lastCall?.[2]).toContain(recorded);
-  expect(onServer.mock.lastCall?.[2]).not.toContain("SECRET");
+  const scripts = onServer.mock.calls.map(([, , script]) => script).join();
+  expect(scripts).toContain(recorded);
+  expect(scripts).not.toContain("SECRET");
+});
+
+test("--certificate-only writes a chain's certificates, and no key", async () => {
+  await run("air", "sdk bank --certificate-only");
+  expect(readdirSync(join(folder, "out"), { recursive: true }).sort()).toEqual([
+    "conf",
+    "conf/ca.crt",
+    "conf/sdk.crt",
+  ]);
+  await expect(run("air", "sdk bank --certificate-only --admin")).rejects.toThrow("omit --admin");
 });
 
 test("the bundle of a user with a CSR has no key, and Git ignores the key that the user adds", async () => {

@@ -115,10 +115,18 @@ export interface ClientBundle {
   readonly identity: EventArguments;
   /** Contents by relative path. */
   readonly files: Readonly<Record<string, string>>;
+  /** The identity's certificate, if it has one: its name in the stack output `certificates`, and its file. */
+  readonly certificate?: { readonly name: string; readonly path: string };
   /** The paths of the files that hold a private key. */
   readonly secrets: readonly string[];
   /** Set if the bundle holds an administrator's key: what that key can do, e.g. `govern the chain`. */
   readonly adminPowers?: string;
+}
+
+/** The certificates of a bundle. */
+export interface RenewedFiles extends Required<Omit<ClientBundle, "adminPowers" | "secrets">> {
+  /** Set if the application has generated its key, so that a bundle never has it. */
+  readonly hasOwnKey?: boolean;
 }
 
 /** A network type's part of `sdk`. */
@@ -127,6 +135,8 @@ export interface BundleExporter<Options = never> extends CommandExtension {
   readonly organizationsKey: string;
   /** @throws UsageError */
   bundle(stackRef: StackRef, organization: string, options: Options): Promise<ClientBundle>;
+  /** Returns the files that a renewal changes. They hold no key. @throws UsageError */
+  certificates(stackRef: StackRef, organization: string, options: Options): Promise<RenewedFiles>;
 }
 
 /** The CAs that one rotation replaces. */

@@ -29,7 +29,8 @@ const singleReaders: Readonly<Record<string, EarlyExport["secrets"]>> = {
 export function startEarlyExport(args: readonly string[], signal: AbortSignal): EarlyExport | undefined {
   const [first = "", second] = args;
   const readers = new Map(Object.entries(singleReaders));
-  const secrets = readers.get(first) ?? readers.get(`${first} ${second}`) ?? readers.get(`* ${second}`);
+  const usual = readers.get(first) ?? readers.get(`${first} ${second}`) ?? readers.get(`* ${second}`);
+  const secrets = usual && args.includes("--certificate-only") ? "encrypted" : usual;
   const { values } = parseArgs({
     args,
     strict: false,

@@ -126,7 +126,10 @@ const channels = [
     chaincodes: [{ name: "mycc", check: { function: "query" } }],
   },
 ];
-const identities = { Admin: { key: "KEY" }, Shop: { certificate: "CERTIFICATE", key: "KEY" } };
+const identities = {
+  Admin: { key: "KEY" },
+  Shop: { certificate: issue({ commonName: "Shop", unit: "client", kind: "ec", ca: false }).pem, key: "KEY" },
+};
 const operations = {
   stack: "dev",
   channels,

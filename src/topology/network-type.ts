@@ -7,6 +7,7 @@ import type { Status } from "../state/status.js";
 import type { GenesisRules } from "./changes/genesis-settings.js";
 import type { PlannedIdentity } from "./changes/identities.js";
 import type { UpdateConditions } from "./changes/update-conditions.js";
+import type { Exportable } from "./health/exports.js";
 import type { QuorumRules } from "./health/quorum/rules.js";
 import type { NetworkStatusRules } from "./health/status/network-status.js";
 import type { Packages, Shared, SourceText, StackContext } from "./plan/context.js";
@@ -140,6 +141,14 @@ export interface KnownRevocations {
   readonly remedies: Readonly<Record<string, string>>;
 }
 
+/** An exportable identity, with what tells the summary that an update reissues it. One with neither is for no application. */
+export interface PlannedExport extends Exportable {
+  /** The resource of its certificate. */
+  readonly resource?: string;
+  /** The settings that its certificate is derived from, if it has no resource. */
+  readonly from?: unknown;
+}
+
 /** For a network whose keys and certificates the stack issues. */
 export interface CertificateRules {
   /** Describes them after an update, so that the summary needs no secret. */
@@ -152,6 +161,8 @@ export interface CertificateRules {
   probeClient(networks: Networks, member: PlannedService): TlsFiles | undefined;
   /** Returns the configured validity of the leaf certificates that `pulumi up` renews. */
   lifetime?(plan: Plan): Lifetime | undefined;
+  /** Returns the identities that `sdk` can export. */
+  exportables(plan: Plan): readonly PlannedExport[];
   /** Returns checksums of the files whose change no other line of the summary would show, by subject. */
   checksums?(plan: Plan): Readonly<Record<string, string>>;
   /** Names the holders of the keys whose revocation no update has completed. @param raw settings that may be invalid */

@@ -1,7 +1,8 @@
 import { fabricNetworkType } from "./fabric/network-type.js";
 import { fiscoNetworkType } from "./fisco/network-type.js";
+import { monitoringClient } from "./health/exports.js";
 import type { QuorumRules } from "./health/quorum/rules.js";
-import type { NetworkType } from "./network-type.js";
+import type { NetworkType, PlannedExport } from "./network-type.js";
 import { type EngineRange, oldestEngine } from "./plan/engine-range.js";
 import { registryPhase, registryRole, registryTraits } from "./plan/images/registry-role.js";
 import { defaultLifetime, type Lifetime } from "./plan/model/lifetime.js";
@@ -75,4 +76,19 @@ export function leafLifetime(plan: Plan): Lifetime {
   return (
     networkTypes.flatMap((network) => network.certificates?.lifetime?.(plan) ?? [])[0] ?? defaultLifetime
   );
+}
+
+/** Returns the identities that `sdk` and `monitoring export` hand out. */
+export function exportables(plan: Plan): PlannedExport[] {
+  const isScrapedByOthers =
+    plan.servers.length > 0 && plan.services.every(({ role }) => role !== "prometheus");
+  const scraper = {
+    certificate: monitoringClient,
+    command: "monitoring export DIRECTORY --with-key",
+    ...(isScrapedByOthers && { resource: "monitoring-client-cert" }),
+  };
+  return [
+    ...networkTypes.flatMap(({ certificates }) => certificates?.exportables(plan) ?? []),
+    ...(plan.monitoring ? [scraper] : []),
+  ];
 }

@@ -46,9 +46,9 @@ describe("the alerting rules", { timeout: 300_000 }, () => {
     'consortium_ledger_height{ledger="l",service="a"}': "100+10x130",
     'consortium_ledger_height{ledger="l",service="b"}': other,
   });
-  const expiring = (expiry: number, warning: number) => ({
-    consortium_certificate_expiry_timestamp_seconds: `${expiry}x130`,
-    consortium_certificate_warning_timestamp_seconds: `${warning}x130`,
+  const expiring = (expiry: number, warning: number, kind = "certificate") => ({
+    [`consortium_${kind}_expiry_timestamp_seconds`]: `${expiry}x130`,
+    [`consortium_${kind}_warning_timestamp_seconds`]: `${warning}x130`,
   });
   const planned = { 'consortium_service_maintenance{service="b"}': "1x130" };
   const down = { 'consortium_service_up{service="b"}': "0x130" };
@@ -140,6 +140,12 @@ describe("the alerting rules", { timeout: 300_000 }, () => {
     { series: expiring(9000, 8000), fires: [] },
     { series: expiring(9000, 300), fires: ["certificate-expiry warning"] },
     { series: expiring(300, 0), fires: ["certificate-expiry critical"] },
+    { series: expiring(9000, 8000, "export"), fires: [] },
+    {
+      series: { ...expiring(9000, 8000), ...expiring(700, 500, "export") },
+      fires: ["export-expiry warning"],
+    },
+    { series: expiring(300, 0, "export"), fires: ["export-expiry critical"] },
     { series: { consortium_backup_timestamp_seconds: "0x130" }, minute: 59, fires: [] },
     {
       series: { consortium_backup_timestamp_seconds: "0x130" },

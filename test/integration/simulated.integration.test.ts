@@ -174,7 +174,8 @@ test.each<{ change: string; edit: (settings: Settings) => unknown; shows: RegExp
   {
     change: "a due renewal",
     edit: ({ fabric }) => Object.assign(fabric, { certificates: { renewBefore: `${365 * 86_400 - 1}s` } }),
-    shows: /^renew {4}Admin@example.com, .*^restart {2}orderer0.*^restart {2}peer0/ms,
+    shows:
+      /^renew {4}Admin@example.com, .*^export {3}User1@org0.example.com, .*^restart {2}orderer0.*^restart {2}peer0/ms,
   },
   {
     change: "an image, the anchor peers and an endorsement policy",

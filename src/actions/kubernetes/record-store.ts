@@ -51,21 +51,42 @@ export function namespaceRecordStore(cluster: ClusterTarget): RecordStore {
     writeBootstrapMarker: (quorum, marker) => writeMarkerInCluster(quorum, marker, cluster),
     sampleClocks: () => [sampleApiClock(cluster).then((skew) => ["the cluster", skew])],
     async signal(values) {
-      const api = await connectApi(cluster);
-      const exporters = await api.list<KubernetesObject>(pathOf(cluster.namespace, "Pod"), {
-        [labelKey.role]: "exporter",
-      });
-      if (exporters.length === 0) return;
-      await changeRecords(cluster, () =>
-        Object.fromEntries(Object.entries(values).map(([key, one]) => [key, String(one)])),
-      );
-      // The kubelet refreshes a mounted ConfigMap about once a minute, and whenever the pod changes.
-      const metadata = { annotations: { "consortium.signalled": String(Date.now()) } };
-      for (const one of exporters)
-        await api.send("PATCH", pathOf(cluster.namespace, "Pod", one.metadata?.name), { metadata });
+      const exporters = await listExporters(cluster);
+      if (exporters.length > 0) await writeSignals(values, exporters, cluster);
     },
+    signalReplicas: (prefix) => [
+      {
+        async read() {
+          const all = Object.entries((await readRecords(cluster)) ?? {});
+          return Object.fromEntries(
+            all.filter(([key]) => key.startsWith(prefix)).map(([key, value]) => [key, Number(value)]),
+          );
+        },
+        write: async (values) => writeSignals(values, await listExporters(cluster), cluster),
+      },
+    ],
     replicas: ({ name }) => [keyReplica(name, cluster)],
   };
+}
+
+async function listExporters(cluster: ClusterTarget) {
+  const api = await connectApi(cluster);
+  return api.list<KubernetesObject>(pathOf(cluster.namespace, "Pod"), { [labelKey.role]: "exporter" });
+}
+
+async function writeSignals(
+  values: Readonly<Record<string, number>>,
+  exporters: readonly KubernetesObject[],
+  cluster: ClusterTarget,
+): Promise<void> {
+  await changeRecords(cluster, () =>
+    Object.fromEntries(Object.entries(values).map(([key, one]) => [key, String(one)])),
+  );
+  // The kubelet refreshes a mounted ConfigMap about once a minute, and whenever the pod changes.
+  const metadata = { annotations: { "consortium.signalled": String(Date.now()) } };
+  const api = await connectApi(cluster);
+  for (const one of exporters)
+    await api.send("PATCH", pathOf(cluster.namespace, "Pod", one.metadata?.name), { metadata });
 }
 
 function keyReplica<Value>(key: string, cluster: ClusterTarget): RecordReplica<Value> {

@@ -31,6 +31,8 @@ export interface RecordStore {
   writeBootstrapMarker(quorum: GateQuorum, marker: BootstrapMarker): Promise<void>;
   /** Writes signals for monitoring, on each server that has an exporter. @throws Error if a server is unreachable */
   signal(values: Readonly<Record<string, number>>): Promise<unknown>;
+  /** Returns the copies of the signals with this prefix. They are records too, so they are stored without an exporter. */
+  signalReplicas(prefix: string): SignalReplica[];
   /** Compares the clock of each server, or that of the API server, with this machine's. */
   sampleClocks(): Promise<readonly [name: string, skew: ClockSkew]>[];
   /** Returns the replicas of a network-wide record: one for each server, in order, or one for the namespace. */
@@ -62,6 +64,14 @@ export interface RecordReplica<Value> {
   read(): Promise<RecordFound<Value>>;
   /** Writes the record atomically, or deletes it if `value` is undefined. */
   write(value: Value | undefined): Promise<unknown>;
+}
+
+/** One server's or namespace's signals. */
+interface SignalReplica {
+  /** A value is NaN if it is corrupt. */
+  read(): Promise<Readonly<Record<string, number>>>;
+  /** Writes each of these atomically, and leaves the others. */
+  write(values: Readonly<Record<string, number>>): Promise<unknown>;
 }
 
 /**

@@ -30,6 +30,7 @@ export function serverRecordStore(
   servers: readonly Host[],
   connections: ConnectionPool,
 ): RecordStore {
+  const signals = quote(storedPaths(stack).signals);
   return {
     async acquireLease(lease, seconds) {
       const responses = await onServers(lease, connections, "acquiring the lease", (names) =>
@@ -47,18 +48,23 @@ export function serverRecordStore(
     sampleClocks: () =>
       servers.map(async (server) => [server.name, await sampleClock(await connections.to(server))] as const),
     signal(values) {
-      const writes = Object.entries(values).map(
-        ([name, value]) => `echo ${value} >.$$ && mv .$$ ${quote(name)}`,
-      );
-      const script = [
-        "set -eu",
-        `cd ${quote(storedPaths(stack).signals)} 2>/dev/null || exit 0`,
-        ...writes,
-        "",
-      ];
-      const written = servers.map((one) => connections.runAsRoot(one, "writing a signal", script.join("\n")));
+      const script = `cd ${signals} 2>/dev/null || exit 0\n${writingSignals(values)}`;
+      const written = servers.map((one) => connections.runAsRoot(one, "writing a signal", script));
       return Promise.allSettled(written).then(() => Promise.all(written));
     },
+    signalReplicas: (prefix) =>
+      servers.map((server) => ({
+        async read() {
+          const script = `cd ${signals} 2>/dev/null || exit 0\ngrep -s '' ${quote(prefix)}* /dev/null || :\n`;
+          const printed = await connections.runAsRoot(server, "reading the signals", script, scaled(10));
+          const lines = printed.matchAll(/^(.+):(.*)$/gm);
+          return Object.fromEntries(lines.map(([, name, value]) => [name, Number(value)]));
+        },
+        write(values) {
+          const script = `set -e\numask 022\n[ -d ${signals} ] || mkdir ${signals}\ncd ${signals}\n${writingSignals(values)}`;
+          return connections.runAsRoot(server, "writing a signal", script, scaled(10));
+        },
+      })),
     async appendEvent(event) {
       // The leading newline ends a line that a full disk has cut short.
       const script = `umask 077\nprintf '\\n%s\\n' ${quote(JSON.stringify(event))} >>${quote(storedPaths(stack).events)}\n`;
@@ -86,6 +92,12 @@ export function serverRecordStore(
     },
     replicas: (record) => servers.map((server) => fileReplica(record, stack, server, connections)),
   };
+}
+
+/** Returns a script that writes signals into the current directory. */
+function writingSignals(values: Readonly<Record<string, number>>): string {
+  const writes = Object.entries(values).map(([name, value]) => `echo ${value} >.$$\nmv .$$ ${quote(name)}\n`);
+  return `set -eu\n${writes.join("")}`;
 }
 
 function fileReplica<Value>(

@@ -4,6 +4,7 @@ import { mkdir, rm, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { parse, stringify } from "yaml";
 import { UsageError } from "../../operations/errors.js";
+import { recordExport } from "../../operations/inspect/exports.js";
 import { alertmanagerIn, deliverySeconds, sendTestAlert } from "../../operations/inspect/notifications.js";
 import { addToGitignore, requireReplaceable } from "../../operations/output-file.js";
 import { openStack } from "../../operations/stack/open.js";
@@ -13,6 +14,7 @@ import { failFast } from "../../runtime/connection-pool.js";
 import { withRuntime } from "../../runtime/create-runtime.js";
 import { sanitize } from "../../runtime/sanitize.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
+import { monitoringClient } from "../../topology/health/exports.js";
 import { alertSubjectOf, grafanaDashboard, ruleGroupsOf } from "../../topology/plan/monitoring/alerts.js";
 import { scrapeConfig } from "../../topology/plan/monitoring/prometheus.js";
 import type { TlsFiles } from "../../topology/plan/monitoring/types.js";
@@ -51,8 +53,8 @@ after you add, move or remove a node.
   dashboard.json   a dashboard to import into Grafana
 
 With --with-key, it also writes ca.crt, client.crt and client.key, which scrape.yml expects in
-/etc/prometheus/consortium-STACK, and adds client.key to the directory's .gitignore. Export them again after pulumi up has
-renewed the certificate.
+/etc/prometheus/consortium-STACK, and adds client.key to the directory's .gitignore. Export them again after a renewal;
+until then, the alarm export-expiry follows the exported certificate.
 
 Examples:
   npx consortium monitoring export monitoring --stack prod
@@ -98,6 +100,7 @@ Exit status:
         await rm(path, { force: true });
         await writeFile(path, content, { mode: path.endsWith(".key") ? 0o600 : 0o644 });
       }
+      if (client) await recordExport(stackRef, monitoringClient, client.certificate);
       return { report };
     };
     return {

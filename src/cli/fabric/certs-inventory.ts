@@ -46,14 +46,6 @@ export async function readInventory(
     );
   const status = await openStack(stackRef).status();
   const issued = issuedIn(status);
-  // A user with attributes or a CSR has a copy of the certificate in the resource.
-  const inUse = (pem: string) => {
-    const [user = "", domain] = summarize(pem).name.split("@");
-    const { enrollments = {} } = fabric.organizations.find((one) => one.domain === domain) ?? {};
-    const enrollment = Object.hasOwn(enrollments, user) && enrollments[user];
-    const copy = enrollment && enroll(pem, enrollment);
-    return (copy && issued.certificates.find((one) => hasContent(one, copy))) || pem;
-  };
   const identityCas = new Map(
     issued.otherCertificates
       .map((pem) => [summarize(pem).name, new X509Certificate(pem)] as const)
@@ -76,12 +68,23 @@ export async function readInventory(
   return {
     fabric,
     issued,
-    current: certificatesInUse(status).map((pem) => summarize(inUse(pem))),
+    current: certificatesInUse(status).map((pem) =>
+      summarize(deliveredCertificate(pem, fabric, issued) ?? pem),
+    ),
     identities: [...new Map(identities.map((one) => [one.serial, one])).values()].filter(({ name }) =>
       organizationOf(fabric, name),
     ),
     created: new Map([...status.resources].map(([name, { created }]) => [name, created])),
   };
+}
+
+/** A user with attributes or a CSR has a copy of the certificate in the resource. Undefined if that is not signed. */
+export function deliveredCertificate(pem: string, fabric: FabricPlan, issued: Issued): string | undefined {
+  const [user = "", domain] = summarize(pem).name.split("@");
+  const { enrollments = {} } = fabric.organizations.find((one) => one.domain === domain) ?? {};
+  const enrollment = Object.hasOwn(enrollments, user) && enrollments[user];
+  const copy = enrollment && enroll(pem, enrollment);
+  return copy ? issued.certificates.find((one) => hasContent(one, copy)) : pem;
 }
 
 async function findHistoryDirectories({ folder, label }: StackRef, project: string): Promise<string[]> {

@@ -1,24 +1,41 @@
 import { Option } from "commander";
 import type { Operations } from "../../actions/fabric/specs.js";
 import { UsageError } from "../../operations/errors.js";
-import { onlyUser } from "../../operations/fabric/caller.js";
+import { onlyUser, selectNamed } from "../../operations/fabric/caller.js";
 import { exportableKey, readOperations } from "../../operations/fabric/operations.js";
+import { openStack } from "../../operations/stack/open.js";
 import { readOutput } from "../../operations/stack/state.js";
+import { summarize } from "../../protocols/formats/certificate-summary.js";
+import type { Status } from "../../state/status.js";
 import type { ConnectionProfile } from "../../topology/fabric/plan/profile.js";
-import { type Application, keyFile, sdkBundle } from "../../topology/fabric/plan/sdk-bundle.js";
+import {
+  type Application,
+  certificateFile,
+  keyFile,
+  sdkBundle,
+} from "../../topology/fabric/plan/sdk-bundle.js";
+import type { FabricPlan } from "../../topology/fabric/plan/types.js";
+import { issuedIn } from "../../topology/fabric/state/pki.js";
+import { appliedPlan } from "../../topology/plan/model/plan.js";
 import type { BundleExporter } from "../command-extension.js";
+import { deliveredCertificate } from "./certs-inventory.js";
 
 const help = `
 Writes the connection profile, one user's certificate and key, the peer and orderer CA certificates, and
 the /etc/hosts entries that an SDK needs for service discovery.
-For a user with a CSR, the stack has no key: add it as msp/keystore/key.pem.`;
+For a user with a CSR, the stack has no key: add it as msp/keystore/key.pem.
+--certificate-only writes msp/signcerts/cert.pem, and needs no passphrase.`;
 
 /** `sdk` for a Fabric network. */
 export const fabricBundleExporter: BundleExporter<{ readonly user?: string }> = {
   key: "fabric",
   title: "Fabric",
   help,
-  examples: ["sdk Org1 --stack prod --out ~/shop", "sdk Org1 --stack prod --user Auditor --out ~/audit"],
+  examples: [
+    "sdk Org1 --stack prod --out ~/shop",
+    "sdk Org1 --stack prod --user Auditor --out ~/audit",
+    "sdk Org1 --stack prod --certificate-only --out ~/shop",
+  ],
   options: [
     new Option("--user <name>", "user to export (default: the organisation's only user other than Admin)"),
   ],
@@ -32,13 +49,43 @@ export const fabricBundleExporter: BundleExporter<{ readonly user?: string }> = 
       subject: `${user} of ${organization}`,
       identity: { organization, user },
       files: sdkBundle(application),
+      certificate: { name: summarize(application.certificate).name, path: certificateFile },
       secrets: [keyFile],
       ...(user === "Admin"
         ? { adminPowers: `sign channel updates and approve chaincode for ${organization}` }
         : {}),
     };
   },
+  async certificates(stackRef, name, options) {
+    const status = await openStack(stackRef).status();
+    const fabric = appliedPlan(status)?.networks.fabric;
+    if (!fabric) throw new UsageError(`stack ${stackRef.stack} is not deployed; run pulumi up first`);
+    const { domain, users, enrollments = {} } = selectNamed(fabric.organizations, "organisation", name);
+    const names = ["Admin", ...users];
+    const user =
+      options.user ?? onlyUser({ name, identities: Object.fromEntries(names.map((one) => [one, {}])) });
+    const identity = `${user}@${domain}`;
+    const pem = currentCertificate(identity, fabric, status);
+    if (user === undefined || pem === undefined)
+      throw new UsageError(
+        `${name} has no valid certificate for ${user ?? "a user"}. Select one of ${names.join(", ")} with --user, or run pulumi up`,
+      );
+    return {
+      subject: `the certificate of ${user} of ${name}`,
+      identity: { organization: name, user },
+      files: { [certificateFile]: pem },
+      certificate: { name: identity, path: certificateFile },
+      hasOwnKey: enrollments[user]?.publicKey !== undefined,
+    };
+  },
 };
+
+/** Reads a user's certificate from the public part of a state. Undefined if there is none, or if its key is revoked. */
+function currentCertificate(identity: string, fabric: FabricPlan, status: Status): string | undefined {
+  const original = status.keyResources.get(`${identity}-cert`)?.certificate;
+  const pem = original && deliveredCertificate(original, fabric, issuedIn(status));
+  return pem && fabric.revoked.every(({ key }) => key !== summarize(pem).key) ? pem : undefined;
+}
 
 /** Selects one identity from the stack outputs. @throws UsageError that lists the available names */
 export function applicationOf(

@@ -70,7 +70,11 @@ export function membersOf(
 }
 
 /** Returns an organisation's only user other than Admin and Monitor, if it has one. @throws UsageError if it has several */
-export function onlyUser({ name, identities, requested }: OperatedOrganization): string | undefined {
+export function onlyUser({
+  name,
+  identities,
+  requested,
+}: Pick<OperatedOrganization, "name" | "requested"> & { readonly identities: object }): string | undefined {
   const users = Object.keys({ ...identities, ...requested }).filter(
     (user) => !["Admin", monitorUser].includes(user),
   );

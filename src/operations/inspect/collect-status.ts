@@ -34,6 +34,7 @@ import type { StackRef } from "../stack/stack-ref.js";
 import { exportState } from "../stack/state.js";
 import { observeUpdate } from "../stack/state-lock.js";
 import { operationsOf } from "../target.js";
+import { exportFindings } from "./exports.js";
 import { notificationFindings } from "./notifications.js";
 import { addressFindings } from "./ssh-addresses.js";
 import {
@@ -90,6 +91,7 @@ export function collectStatus(
           state.then((known) => backupFindings(plan, stackRef, known, connections)),
           running.then((known) => notificationFindings(plan, known, runtime)),
           state.then(waitingFindings),
+          status.then((known) => exportFindings({ plan, connections }, known)),
           status.then((known) => destroyFindings(plan, known)),
           published.then(async (known) => externalAccessFindings(await running, known?.outside)),
         ]),

@@ -7,6 +7,7 @@ import { noLimit } from "../../runtime/limits.js";
 import { quote } from "../../runtime/ssh/quote.js";
 import { labelKey, storedPaths } from "../../runtime/stored-names.js";
 import { createCopyVolume, directoryFormat, removeVolume } from "../../runtime/volume-directory.js";
+import { exportPrefix } from "../../topology/health/exports.js";
 import type { Plan } from "../../topology/plan/model/plan.js";
 import type { BackupOperations } from "../target-operations.js";
 
@@ -60,12 +61,13 @@ ${lines.join("\n")}
       removeContainers,
       `nets=$(docker network ls -q ${filter}); [ -z "$nets" ] || docker network rm $nets`,
       `for v in $current; do ${removeVolume("")}; done`,
-      `[ ! -d ${quote(directory)} ] || find ${quote(directory)} -mindepth 1 -maxdepth 1 ! -name owner ! -name markers ! -name '*lease*' ! -name events.jsonl ! -name journal.json ! -name revocations.json ! -name '*${suffix}' -exec rm -rf {} +`,
+      `[ ! -d ${quote(directory)} ] || find ${quote(directory)} -mindepth 1 -maxdepth 1 ! -name owner ! -name markers ! -name '*lease*' ! -name events.jsonl ! -name journal.json ! -name revocations.json ! -name signals ! -name '*${suffix}' -exec rm -rf {} +`,
+      `[ ! -d ${quote(`${directory}/signals`)} ] || find ${quote(`${directory}/signals`)} -mindepth 1 ! -name '${exportPrefix}*' -delete`,
     ),
   };
 }
 
-/** Returns the operations of a restore in place. `discard` retains the previous data, the leases, their log, the journal and the markers of uploaded files. */
+/** Returns the operations of a restore in place. `discard` retains the previous data, the leases, their log, the journal, the exports and the markers of uploaded files. */
 export function restoreInPlace({
   stack,
   servers,

@@ -51,6 +51,7 @@ import { everyOrderer, everyOrganization, monitorUser } from "./plan/organizatio
 import { movedTo, placementsOf, withNodes } from "./plan/placements.js";
 import { fabricPlanner } from "./plan/plan.js";
 import { fabricRoles } from "./plan/roles.js";
+import { exportableUsers } from "./plan/sdk-bundle.js";
 import type { PlanWithFabric } from "./plan/types.js";
 import { hasFabric } from "./plan/types.js";
 import { publishedImage } from "./plan/versions.js";
@@ -153,6 +154,7 @@ const fabricCertificates: CertificateRules = {
       : undefined,
   probeClient: (_networks, member) => exporterClient(member),
   lifetime: ({ networks: { fabric } }) => fabric?.certificates,
+  exportables: ({ networks: { fabric } }) => (fabric ? exportableUsers(fabric) : []),
   checksums: ({ networks: { fabric } }) =>
     Object.fromEntries(
       (fabric ? requestsOf(fabric) : []).map(({ identity, key }) => [`key in the CSR of ${identity}`, key]),

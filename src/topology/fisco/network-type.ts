@@ -1,6 +1,7 @@
 import type { FiscoSettings } from "../../config/fisco/schema.js";
 import { isAir } from "../../protocols/fisco/release.js";
 import { memberIdentity, type PlannedIdentity } from "../changes/identities.js";
+import { bundleCommand } from "../health/exports.js";
 import type { NetworkType } from "../network-type.js";
 import type { Plan } from "../plan/model/plan.js";
 import { placedOn } from "../plan/placed-on.js";
@@ -13,6 +14,7 @@ import { fiscoChangeRule, unsupportedChanges } from "./changes/refusals.js";
 import { fiscoSources, predictFisco } from "./changes/summary.js";
 import { sealerRules } from "./health/quorum/sealer.js";
 import { fiscoStatus } from "./health/status.js";
+import { certificateId } from "./plan/certificates/planned.js";
 import { nodeImages } from "./plan/image.js";
 import { certificateIdIn, certificateName } from "./plan/material.js";
 import { sealerQuorum } from "./plan/node.js";
@@ -132,6 +134,12 @@ export const fiscoNetworkType: NetworkType = {
       certificate.startsWith("fisco ")
         ? "raise fisco.certificates.validityDays, then run pulumi up"
         : undefined,
+    exportables: ({ networks: { fisco } }) =>
+      (fisco?.sdks ?? []).map(({ agency }) => ({
+        certificate: certificateName(certificateId.sdk(agency)),
+        command: bundleCommand(agency),
+        from: [fisco?.validityDays, fisco?.rotatedKeys?.[`sdk@${agency}`], fisco?.caRotation?.phase],
+      })),
     probeClient: ({ fisco }, { name }) => {
       const agency = fisco && isAir(fisco) && fisco.nodes.find((node) => node.name === name)?.agency;
       return fisco?.sdks.find((sdk) => sdk.agency === agency)?.material;

@@ -269,6 +269,7 @@ export class FakeStack {
         this.events.push(event);
       },
       signal: async () => {},
+      signalReplicas: () => [],
       sampleClocks: () =>
         this.clocksAheadSeconds.map(
           async (aheadSeconds, at) => [`s${at}`, { aheadSeconds, uncertainSeconds: 0 }] as const,

@@ -7,11 +7,11 @@ import { fingerprintOf, summarize } from "../../../protocols/formats/certificate
 import { sha256 } from "../../../protocols/formats/sha256.js";
 import type { Digests, Fingerprints } from "../../../state/settings.js";
 import type { Status } from "../../../state/status.js";
-import { networkTypes } from "../../networks.js";
+import { exportables, networkTypes } from "../../networks.js";
 import type { ResolvedImage } from "../../plan/images/catalogue.js";
 import type { CertificateSource, MaterialSources } from "../../plan/model/material.js";
 import type { Plan } from "../../plan/model/plan.js";
-import { workloadName } from "../../plan/model/plan.js";
+import { appliedPlan, workloadName } from "../../plan/model/plan.js";
 import type { PlannedService } from "../../plan/model/service.js";
 import { sidecarsOf } from "../../plan/sidecars.js";
 import type { UpdateConditions } from "../update-conditions.js";
@@ -175,6 +175,7 @@ export function compareUpdate(update: Update) {
         `${name}: ${short(before?.sources[name])} → ${short(after.sources[name])}${changedFiles(before?.sourceFiles?.[name], after.sourceFiles?.[name])}`,
     ),
     renewed: renewed.sort(),
+    reissued: reissuedBundles(update, kept),
     created: new Set(created.map(({ name }) => name)),
     restarted: new Map<string, readonly string[]>(restarted),
     removed: removedWorkloads(plan, previous),
@@ -208,6 +209,18 @@ function compareCertificates(
     else kept.set(resource, pem);
   }
   return { kept, issuedAt, renewed };
+}
+
+/** Returns the deployed identities of applications that get another certificate. Only the servers know which were exported. */
+function reissuedBundles({ plan, previous }: Update, kept: ReadonlyMap<string, string>): string[] {
+  const applied = appliedPlan(previous);
+  const before = new Map((applied ? exportables(applied) : []).map((one) => [one.certificate, one.from]));
+  return exportables(plan)
+    .filter(({ certificate }) => before.has(certificate))
+    .filter(({ certificate, resource, from }) =>
+      resource ? !kept.has(resource) : digest(from) !== digest(before.get(certificate)),
+    )
+    .map(({ certificate }) => certificate);
 }
 
 function changedFiles(before: Digests | undefined, after: Digests | undefined): string {

@@ -34,6 +34,8 @@ export interface Changes {
   readonly sources?: readonly string[];
   /** Names of the certificates that are due for renewal. */
   readonly renewed?: readonly string[];
+  /** The identities of applications that get another certificate. */
+  readonly reissued?: readonly string[];
   /** The servers whose machines are created, updated in place, or no longer part of the user's program. */
   readonly newMachines?: readonly string[];
   readonly updatedMachines?: readonly string[];
@@ -48,6 +50,7 @@ const labels = [
   "setting",
   "source",
   "renew",
+  "export",
   "machine",
   "create",
   "restart",
@@ -117,6 +120,7 @@ function knownRows(plan: Plan, changes: Changes): SummaryRows | undefined {
     deletedKeys,
     sources = [],
     renewed = [],
+    reissued = [],
     unknown = [],
   } = changes;
   const transactions = changes.transactions.filter(({ lines }) => lines.length > 0);
@@ -135,6 +139,7 @@ function knownRows(plan: Plan, changes: Changes): SummaryRows | undefined {
     setting: shortened(settings, mostLines),
     source: sources,
     renew: renewed.length > 0 ? [list(renewed)] : [],
+    export: reissued.length > 0 ? [`${list(reissued)}: export again what applications use`] : [],
     machine: machineLines(changes),
     create: added.length > 0 ? [list(added.map(({ name }) => name))] : [],
     restart: restartLines(plan, restarted),

@@ -1,6 +1,10 @@
 import { isIP } from "node:net";
+import { bundleCommand } from "../../health/exports.js";
+import type { PlannedExport } from "../../network-type.js";
 import { mspCaFiles, nodeOUs } from "./material.js";
+import { monitorUser } from "./organizations.js";
 import type { ConnectionProfile, ProfileIdentity, ProfileNode } from "./profile.js";
+import type { FabricPlan } from "./types.js";
 
 /** One identity of an organisation, with its connection details. `key` is empty if the user holds its own. */
 export interface Application extends ProfileIdentity {
@@ -16,6 +20,25 @@ export interface Application extends ProfileIdentity {
 
 /** The only secret file of a bundle. */
 export const keyFile = "msp/keystore/key.pem";
+
+/** The only file of a bundle that a renewal changes. */
+export const certificateFile = "msp/signcerts/cert.pem";
+
+/** Returns the admins and users of the organisations that have a bundle. */
+export function exportableUsers({ organizations, revoked }: FabricPlan): PlannedExport[] {
+  return organizations.flatMap(({ name, domain, users, signer }) =>
+    [...(signer ? [] : ["Admin"]), ...users].map((user) => {
+      const certificate = `${user}@${domain}`;
+      const isListed = user !== "Admin" && !(signer && user === monitorUser);
+      return {
+        certificate,
+        command: bundleCommand(`${name} --user ${user}`),
+        revokedKeys: revoked.filter(({ identity }) => identity === certificate).map(({ key }) => key),
+        ...(isListed && { resource: `${certificate}-cert` }),
+      };
+    }),
+  );
+}
 
 /** Returns an application's files by path. Peer and orderer certificates are separate (Huawei BCS guide, 2.8). */
 export function sdkBundle(application: Application): Record<string, string> {
@@ -35,7 +58,7 @@ export function sdkBundle(application: Application): Record<string, string> {
     hosts: hostsFile(profile),
     "msp/config.yaml": nodeOUs,
     ...mspCaFiles(caCertificate),
-    "msp/signcerts/cert.pem": certificate,
+    [certificateFile]: certificate,
     ...(key === "" ? {} : { [keyFile]: key }),
     ...(caTls.length > 0 ? { "ca/tlsca.pem": [...new Set(caTls)].join("") } : {}),
     "peers/tlsca.pem": profile.peers[ownPeer]?.tlsCACerts.pem ?? "",

@@ -22,7 +22,7 @@ export interface AdminAccount {
 type Chain = Pick<FiscoPlan, "version" | "crypto" | "groupId" | "sdkCertificate">;
 
 /** Returns the path of a TLS file. All keys are in `conf/`, so that one `cp` installs a bundle in the console. */
-const tlsPath = ({ crypto }: Chain, name: string) => `conf/${crypto === "sm" ? "sm_" : ""}${name}`;
+export const tlsPath = ({ crypto }: Chain, name: string) => `conf/${crypto === "sm" ? "sm_" : ""}${name}`;
 
 const adminPath = "conf/admin.pem";
 

@@ -155,6 +155,12 @@ export const commonAlarms = {
     cause: "a certificate expires soon, or has expired; nodes and clients then refuse the connection",
     action: "run pulumi up. If that does not renew it, follow docs/guides/certificates.md",
   },
+  "export-expiry": {
+    cause:
+      "the certificate that was last exported for an application expires soon, or has expired; the application then cannot connect",
+    action:
+      "export the renewed one with the command in the message, and give it to the application. If no application uses the identity, revoke it",
+  },
   "certificate-rejected": {
     cause:
       "the node runs with a certificate that is revoked, or that is expired or not yet valid by its server's clock",

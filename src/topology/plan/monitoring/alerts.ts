@@ -87,6 +87,8 @@ export function alertRules(subject: AlertSubject): AlertRule[] {
   const unknown = `consortium_quorum_unknown${health} == 1`;
   const diskFailing = `consortium_service_disk_failing${health} == 1`;
   const expiry = `consortium_certificate_expiry_timestamp_seconds${health}`;
+  const exported = `consortium_export_expiry_timestamp_seconds${health}`;
+  const exportAgain = `npx consortium {{ $labels.command }} --stack ${subject.stack}`;
   const lagging = `(${height} < on (stack, ledger) group_left max by (stack, ledger) (${height} offset 1m))`;
   // A node that is catching up has yet to reach the block with the change.
   const distrusted = (metric: string, labels: string) =>
@@ -241,6 +243,20 @@ export function alertRules(subject: AlertSubject): AlertRule[] {
       "0s",
       "certificate {{ $labels.certificate }} expires in {{ $value | humanizeDuration }}",
       `${expiry} - time() > 0 and consortium_certificate_warning_timestamp_seconds${health} < time()`,
+    ),
+    rule(
+      "export-expiry",
+      "critical",
+      "0s",
+      `the exported certificate of {{ $labels.certificate }} has expired; run ${exportAgain}`,
+      `${exported} <= time()`,
+    ),
+    rule(
+      "export-expiry",
+      "warning",
+      "0s",
+      `the exported certificate of {{ $labels.certificate }} expires in {{ $value | humanizeDuration }}; run ${exportAgain}`,
+      `${exported} - time() > 0 and consortium_export_warning_timestamp_seconds${health} < time()`,
     ),
     ...(subject.backup
       ? [

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { raftRules } from "../../fabric/health/quorums/raft.js";
 import { networkMetrics } from "./metrics.js";
 import { announcing } from "./signals.js";
-import type { ExporterReport } from "./types.js";
+import type { ExporterReport, MonitoredCertificate } from "./types.js";
 
 const names = ["a", "b", "c"];
 const nowMs = 1e12;
@@ -26,6 +26,7 @@ function metricsOf(
   up: string,
   signals: Readonly<Record<string, ExporterReport["signals"]>> = {},
   ledger = "one",
+  certificates: readonly MonitoredCertificate[] = [],
 ) {
   const reports = names.map((name) => {
     const view = {
@@ -45,7 +46,7 @@ function metricsOf(
   return networkMetrics(network, {
     reports: new Map(reports),
     kinds,
-    certificates: [],
+    certificates,
     trust: {},
     disagreements: [],
     startedMs: 0,
@@ -195,4 +196,36 @@ test("a quorum is unknown if its exporters do not report, but not if they report
   };
   expect(networkMetrics(network, readings)).toContain('consortium_quorum_unknown{quorum="orderers"} 1');
   expect(metricsOf("")).toContain('consortium_quorum_unknown{quorum="orderers"} 0');
+});
+
+const exported = (seconds: unknown, key = "a") => ({
+  [`monitoring.export.Ann_org1.io.${key.repeat(16)}`]: (typeof seconds === "number"
+    ? seconds * 1000
+    : seconds) as number,
+});
+
+test.each([
+  { given: "no export", signals: {}, seconds: [] },
+  { given: "an export before the renewal", signals: { a: exported(600) }, seconds: [600, 450] },
+  {
+    given: "a server that has missed the newest",
+    signals: { a: exported(600), b: exported(900) },
+    seconds: [900, 750],
+  },
+  {
+    given: "a time after the issued certificate's",
+    signals: { a: exported(600), b: exported(999) },
+    seconds: [600, 450],
+  },
+  { given: "a malformed time", signals: { a: exported(600), b: exported({}) }, seconds: [600, 450] },
+  { given: "only a revoked key", signals: { a: exported(600, "b") }, seconds: [] },
+])("with $given, an export expires and warns at $seconds", ({ signals, seconds }) => {
+  const exportable = {
+    certificate: "Ann@org1.io",
+    command: "sdk",
+    revokedKeys: [`sha256:${"b".repeat(64)}`],
+  };
+  const certificate = { name: "Ann@org1.io", expiresMs: 900_000, warnsMs: 750_000, exportable };
+  const samples = metricsOf("abc", signals, "one", [certificate]).matchAll(/^consortium_export_.* (\d+)$/gm);
+  expect([...samples].map(([, value]) => Number(value))).toEqual(seconds);
 });

@@ -1,6 +1,7 @@
 /** Evaluates the exporters' reports with the quorum rules of `status`, and renders the result for Prometheus. */
 
 import { availabilityOf, type ChannelObservation, nodesCutOff } from "../../health/availability/evaluate.js";
+import { newestExport } from "../../health/exports.js";
 import { isBroken, isUnconfirmed, isUp } from "../../health/quorum/health.js";
 import { unmetQuorumConditions } from "../../health/quorum/in-sync.js";
 import type { Health, Heights, MemberProbeResult, Quorum, QuorumRules } from "../../health/quorum/rules.js";
@@ -32,6 +33,8 @@ const help = {
   ledger_trust_returned: "CAs and members that the stack has removed, and that the node's ledger has",
   certificate_expiry_timestamp_seconds: "When the certificate expires",
   certificate_warning_timestamp_seconds: "When the certificate should have been renewed",
+  export_expiry_timestamp_seconds: "When the certificate of the identity's newest export expires",
+  export_warning_timestamp_seconds: "When the identity should have been exported again",
   backup_timestamp_seconds: "The start of the latest backup; if there is none, of the exporter",
 } as const;
 
@@ -157,6 +160,7 @@ export function networkMetrics(
       );
   for (const [name, { labels, report }] of services)
     samples.push(...trustSamples(labels, readings.trust, report?.services[name]?.trust));
+  samples.push(...exportSamples(readings));
   for (const pair of readings.disagreements) samples.push(["ledger_validation_differs", pair, true]);
   samples.push(...certificates.flatMap(certificateSamples), backupSample(readings));
   return exposition(samples);
@@ -202,6 +206,19 @@ function channelSamples(
     ];
   });
   return [...ofChannels, ...apart];
+}
+
+function exportSamples({ certificates, reports }: Readings): Sample[] {
+  const signals = [...reports.values()].map((report) => report.signals);
+  return certificates.flatMap(({ name: certificate, expiresMs, warnsMs, exportable }): Sample[] => {
+    const newest = exportable && newestExport(exportable, expiresMs, signals);
+    if (!newest) return [];
+    const labels = { certificate, command: exportable.command };
+    return [
+      ["export_expiry_timestamp_seconds", labels, newest.expiresMs / 1000],
+      ["export_warning_timestamp_seconds", labels, (newest.expiresMs - (expiresMs - warnsMs)) / 1000],
+    ];
+  });
 }
 
 function certificateSamples({ name: certificate, expiresMs, warnsMs }: MonitoredCertificate): Sample[] {

@@ -1,4 +1,5 @@
 import type { Neighbour } from "../../health/availability/paths.js";
+import type { Exportable } from "../../health/exports.js";
 import type { MemberProbeResult, Quorum } from "../../health/quorum/rules.js";
 import type { Channel } from "../model/channel.js";
 import type { ReadyCheck } from "../model/service.js";
@@ -100,6 +101,8 @@ export interface MonitoredCertificate {
   readonly name: string;
   readonly expiresMs: number;
   readonly warnsMs: number;
+  /** Set if a command can export it. */
+  readonly exportable?: Exportable | undefined;
 }
 
 /** What an exporter reports about its own server. It is untrusted input for the evaluating exporter. */
