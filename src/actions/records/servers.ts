@@ -96,7 +96,7 @@ export function serverRecordStore(
 
 /** Returns a script that writes signals into the current directory. */
 function writingSignals(values: Readonly<Record<string, number>>): string {
-  const writes = Object.entries(values).map(([name, value]) => `echo ${value} >.$$\nmv .$$ ${quote(name)}\n`);
+  const writes = Object.entries(values).map(([name, value]) => `echo ${value} >.$$; mv .$$ ${quote(name)}\n`);
   return `set -eu\n${writes.join("")}`;
 }
 
