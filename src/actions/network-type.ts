@@ -10,8 +10,8 @@ import type { PreflightSpec } from "./specs.js";
 
 /** The result of checking a stack's external signers. */
 export interface SignerCheck {
-  /** One error for each signer that failed. */
-  readonly findings: readonly Finding[];
+  /** One error for each signer that failed, with the name of its organisation. */
+  readonly findings: readonly (Finding & { readonly organization: string })[];
   /** The common names of the CAs and admins whose keys cannot sign now. */
   readonly unavailable: readonly string[];
 }

@@ -10,6 +10,9 @@ export class SignerError extends Error {
   }
 }
 
+/** A signer's key store has refused its login, which says nothing about the key. */
+export class SignerLoginError extends SignerError {}
+
 /** Returns a `SignerError`, and throws any other error. */
 export function asSignerError(error: unknown): SignerError {
   if (error instanceof SignerError) return error;

@@ -1,4 +1,12 @@
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
@@ -144,8 +152,8 @@ test("a job with an SSH key runs in the environment that requires approval, or i
       .map(([id, { environment }]) => `${name} ${id}: ${environment}`),
   );
   expect(withKey.sort()).toEqual([
-    "backup.yml backup: ${{ matrix.stack }}-backup",
     "drift.yml drift: ${{ matrix.stack }}-drift",
+    "maintain.yml maintain: ${{ matrix.stack }}-maintain",
     "teardown.yml teardown: ${{ inputs.stack }}",
     "up.yml up: ${{ matrix.stack }}",
   ]);
@@ -207,6 +215,66 @@ test("no cache carries files from one job to another", () => {
 
 test.each(["VAULT_TOKEN", "APPROVAL_TOKEN"])("only the update gets %s", (secret) => {
   expect(jobs.filter(({ secrets }) => secrets.includes(secret)).map(({ id }) => id)).toEqual(["up.yml up"]);
+});
+
+interface Step {
+  readonly uses?: string;
+  readonly if?: string;
+  readonly run?: string;
+  readonly env?: Readonly<Record<string, string>>;
+}
+const stepsOf = ({ one }: (typeof jobs)[number]) => (one.steps ?? []) as Step[];
+const scriptOf = (action: string): string =>
+  parse(textOf(`assets/templates/github/actions/${action}/action.yml`)).runs.steps[0].run;
+
+test("the SSH key lasts as long as every job that loads it may run", () => {
+  const hours = Number(/ssh-agent -s -t (\d+)h\)/.exec(scriptOf("ssh-agent"))?.[1]);
+  const timeouts = jobs
+    .filter((job) => stepsOf(job).some(({ uses }) => uses === "./.github/actions/ssh-agent"))
+    .map(({ one }) => one["timeout-minutes"] ?? Number.POSITIVE_INFINITY);
+  expect(hours * 60).toBe(Math.max(...timeouts));
+});
+
+test("each step that signs has the Vault CLI, and a login that outlasts its job", () => {
+  const signing = jobs.filter(({ secrets }) => secrets.some((name) => name.startsWith("VAULT_")));
+  expect(signing.map(({ id }) => id)).toEqual(["maintain.yml maintain", "up.yml up"]);
+  for (const steps of signing.map(stepsOf)) {
+    const index = steps.findIndex(({ run = "" }) => /^(pulumi up|npx consortium maintain) /m.test(run));
+    expect(steps[index]?.env).toMatchObject({
+      VAULT_ADDR: "${{ vars.VAULT_ADDR }}",
+      VAULT_ROLE_ID: "${{ vars.VAULT_ROLE_ID }}",
+      VAULT_SECRET_ID: "${{ secrets.VAULT_SECRET_ID }}",
+    });
+    expect(steps.slice(0, index)).toContainEqual({
+      uses: "./.github/actions/vault",
+      if: "vars.VAULT_ADDR != ''",
+    });
+  }
+});
+
+test.each([
+  { runner: "vault", code: 0, output: /bin\/vault\n$/, isAdded: false },
+  { runner: "conda", code: 0, output: /^create .* conda-forge vault=2\.0\.1\n$/, isAdded: true },
+  { runner: "nothing", code: 1, output: /^::error::.* Install the Vault CLI/, isAdded: false },
+])("the Vault CLI is installed only if needed: a runner with a stub of $runner", async (row) => {
+  const cwd = mkdtempSync(join(repository, "runner-"));
+  mkdirSync(join(cwd, "bin"));
+  writeFileSync(join(cwd, "bin", row.runner), '#!/bin/sh\necho "$@"\n', { mode: 0o755 });
+  const env = {
+    PATH: join(cwd, "bin"),
+    CONDA: row.runner === "conda" ? cwd : "",
+    RUNNER_TEMP: cwd,
+    GITHUB_PATH: join(cwd, "path"),
+  };
+  const { code, stdout } = await tryRun(["/bin/bash", "-ec", scriptOf("vault")], { env });
+  expect([code, stdout]).toEqual([row.code, expect.stringMatching(row.output)]);
+  expect(existsSync(env.GITHUB_PATH)).toBe(row.isAdded);
+});
+
+test("the schedule starts workflows that exist, and can be dispatched", () => {
+  const started = textOf("assets/templates/github/workflows/schedule.yml").match(/(?<=')\w+\.yml/g) ?? [];
+  expect(started).toEqual(["maintain.yml", "drift.yml"]);
+  for (const name of started) expect(read(name).on).toHaveProperty("workflow_dispatch");
 });
 
 test("environments.md allows each action that is not GitHub's", () => {

@@ -28,6 +28,8 @@ export interface KeyStore {
 export interface Vault extends KeyStore {
   /** A token that may read public keys, but not sign. */
   readonly readOnlyToken: string;
+  /** The variables of an administrator's Vault CLI. */
+  readonly adminEnv: Readonly<Record<string, string>>;
   /** Calls Vault's API as root. */
   write(path: string, body?: object): Promise<unknown>;
   whileSealed<T>(work: () => Promise<T>): Promise<T>;
@@ -84,6 +86,7 @@ export async function startVault(): Promise<Vault> {
       VAULT_TOKEN: await tokenWith("sign", `${read}\npath "transit/sign/*" { capabilities = ["update"] }`),
       VAULT_MAX_RETRIES: "0",
     },
+    adminEnv: { VAULT_ADDR: `http://${address}`, VAULT_TOKEN: root },
     readOnlyToken: await tokenWith("read", read),
     write,
     signerFor: (organization) => ({

@@ -27,9 +27,12 @@ import type { CertificateSpec, SignatureSpec } from "../../topology/fabric/state
 import { actionNamed } from "../../topology/fabric/state/status.js";
 import type { Action } from "../action.js";
 import type { SignerCheck } from "../network-type.js";
-import { asSignerError, SignerError } from "../signer-error.js";
+import { asSignerError, SignerError, SignerLoginError } from "../signer-error.js";
 
 const correctCommand = "correct the command (docs/guides/signer.md)";
+
+/** The exit status of a signer whose login is refused: EX_NOPERM in sysexits.h. */
+const loginRefused = 77;
 
 /** The last call of each organisation's signer. */
 const queues = new Map<string, Promise<Buffer>>();
@@ -64,10 +67,18 @@ function execute(key: ExternalKey, request: string, input: Uint8Array | undefine
           `did not answer ${asked} within ${goDuration(timeout)}`,
           "check its key store, or raise `timeout`",
         );
+      else if (error.code === loginRefused)
+        reject(
+          new SignerLoginError(
+            key,
+            `has an expired or invalid login${reason && ` (${reason})`}`,
+            "replace its credentials in the environment. For a login that does not expire, see docs/guides/signer.md#log-in-without-a-person",
+          ),
+        );
       else
         fail(
           `failed on ${asked} (exit status ${error.code ?? error.signal}${reason && `: ${reason}`})`,
-          `check that its key store is reachable, that the key ${key.name} exists, and that the credentials in the environment may use it`,
+          `check that its key store is reachable, that the key ${key.name} exists, and that the credentials in the environment have not expired and may use it`,
         );
     });
     // A signer may exit without reading its input.
@@ -208,21 +219,23 @@ export async function checkSigners(plan: PlanWithFabric, status: Status): Promis
       const unsigned = unrecorded.filter(
         ({ serials }) => !listsSerials(Buffer.from(content, "base64"), serials),
       );
+      const mayBeLost = !(error instanceof SignerLoginError);
       // A rotation must be able to replace a key that is lost.
-      if (key.isOptional && unsigned.length === 0) {
+      if (mayBeLost && key.isOptional && unsigned.length === 0) {
         unavailable.push(key.commonName);
         continue;
       }
       unavailable.push(...keys.map(({ commonName }) => commonName));
       const ifLost = ". If the key is lost, see docs/guides/signer.md#replace-a-lost-key";
-      const pending = key.isOptional
-        ? `. It must sign the revocation of ${unsigned.map(({ identity }) => identity).join(", ")}`
-        : "";
+      const pending =
+        key.isOptional && unsigned.length > 0
+          ? `. It must sign the revocation of ${unsigned.map(({ identity }) => identity).join(", ")}`
+          : "";
       return [
         {
           ...organization,
           message: error.problem,
-          remedy: error.remedy + pending + (key.fingerprint ? ifLost : ""),
+          remedy: error.remedy + pending + (mayBeLost && key.fingerprint ? ifLost : ""),
         },
       ];
     }
@@ -231,6 +244,7 @@ export async function checkSigners(plan: PlanWithFabric, status: Status): Promis
   const failures = (await Promise.all(organizationsOf(fabric).map(firstFailure))).flat();
   return {
     findings: failures.map(({ name, signer, message, remedy }) => ({
+      organization: name,
       path: formatPath(["fabric", ...signerPath(fabric, name)]),
       rule: "signer",
       severity: "error",

@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir, userInfo } from "node:os";
 import { dirname, join, relative } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
@@ -8,7 +8,7 @@ import { thirteenServers } from "../../../test/support/topology/stack.js";
 import type { Finding } from "../../config/findings.js";
 import { stackOfFile } from "../../config/stack-name.js";
 import { collectAnswers, type InitOptions } from "../stack-file/init-answers.js";
-import { buildInitReport, writeStarter } from "./init.js";
+import { buildInitReport, init, writeStarter } from "./init.js";
 import { validateFile } from "./validate.js";
 
 let directory = "";
@@ -317,4 +317,48 @@ test("outside the trial tier, the file is valid once its backup line is uncommen
   expect(await errorsOf(out)).toEqual(["backup backup-missing"]);
   writeFileSync(out, readFileSync(out, "utf8").replace("# consortium:backup", "consortium:backup"));
   expect(await errorsOf(out)).toEqual([]);
+});
+
+async function runInit(options: InitOptions): Promise<void> {
+  const invocation = { options: { cwd: directory, yes: true, ...options }, show() {} };
+  await (await init.run(invocation as never)).change?.apply();
+}
+
+test("every new stack gets its units, which an existing one gets with --systemd", async () => {
+  const cwd = join(directory, "my ledger");
+  const units = () => readdirSync(join(cwd, "systemd")).sort();
+  const of = (stack: string) => ["service", "timer"].map((type) => `consortium-my-ledger-${stack}.${type}`);
+  mkdirSync(cwd);
+  await runInit({ cwd, stack: "dev", servers: "4" });
+  await runInit({ cwd, stack: "prod", servers: "4" });
+  expect(units()).toEqual([".gitignore", ...of("dev"), ...of("prod")]);
+  rmSync(join(cwd, "systemd"), { recursive: true });
+  await runInit({ cwd, stack: "prod", systemd: true });
+  expect(units()).toEqual([".gitignore", ...of("prod")]);
+
+  const service = join(cwd, "systemd", "consortium-my-ledger-prod.service");
+  writeFileSync(service, "edited");
+  await expect(runInit({ cwd, stack: "prod", systemd: true })).rejects.toThrow("overwrite them with --force");
+  await runInit({ cwd, stack: "prod", systemd: true, force: true });
+  expect(readFileSync(service, "utf8")).toContain(" maintain --stack prod --yes\n");
+});
+
+test.each([
+  { options: {}, error: "pass --stack NAME" },
+  { options: { stack: "prdo" }, error: "has no stack file for prdo" },
+  { options: { stack: "a/../Pulumi.prod" }, error: 'has no stack file for "a/../Pulumi.prod"' },
+  { options: { stack: "prod", servers: "4" }, error: "Omit it, or --servers" },
+  { options: { stack: "prod", github: true }, error: "Omit it, or --github" },
+] as const)("--systemd with $options writes nothing", async ({ options, error }) => {
+  writeFileSync(join(directory, "Pulumi.yaml"), "name: ledger\nruntime: nodejs\n");
+  writeFileSync(join(directory, "Pulumi.prod.yaml"), "");
+  await expect(runInit({ systemd: true, ...options })).rejects.toThrow(error);
+  expect(readdirSync(directory)).not.toContain("systemd");
+});
+
+test("a directory whose name would add a line to a unit is refused", async () => {
+  const cwd = join(directory, "a\nUser=root");
+  mkdirSync(cwd);
+  await expect(runInit({ cwd, servers: "4" })).rejects.toThrow("a path with a control character");
+  expect(readdirSync(cwd)).toEqual([]);
 });

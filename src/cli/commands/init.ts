@@ -1,7 +1,9 @@
-import { writeFileSync } from "node:fs";
+import { existsSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, relative, resolve } from "node:path";
 import { countFindings, hasErrors, renderFindings } from "../../config/findings.js";
 import { loadStack, readStackFile } from "../../config/load.js";
+import { type PulumiProject, stackFileIn } from "../../config/pulumi/project.js";
+import { formatStackName, stackNameFindings } from "../../config/stack-name.js";
 import { UsageError } from "../../operations/errors.js";
 import type { Outcome } from "../../operations/outcome.js";
 import { findProject } from "../../operations/stack/project.js";
@@ -22,6 +24,7 @@ import {
   openTerminalPrompt,
 } from "../stack-file/init-answers.js";
 import {
+  type NewFiles,
   packageFolder,
   pinPulumiSdk,
   projectFiles,
@@ -30,11 +33,13 @@ import {
   writeFiles,
 } from "../stack-file/scaffold.js";
 import { type ScannedServer, scanServers } from "../stack-file/scan.js";
+import { systemdFiles } from "../stack-file/systemd-units.js";
 import { starterText } from "../starter/text.js";
 
 const introduction = `
 Assigns a network's services to servers, and writes the stack file. Unless the directory already belongs to a
-project for stack files, the command also creates Pulumi.yaml and the program.
+project for stack files, the command also creates Pulumi.yaml and the program. In systemd/, it writes a service and a
+timer that run npx consortium maintain daily on this machine; docs/guides/schedule.md shows how to install them.
 
 The command prompts for options that you omit. With --yes, or without a terminal, it uses the defaults shown in
 brackets. It does not contact any server unless you pass --scan.
@@ -81,6 +86,7 @@ export const init: CliCommand<InitOptions> = {
         "--github",
         "create GitHub Actions workflows; on its own, only adds them to an existing project",
       )
+      .option("--systemd", "only write the systemd service and timer of the existing stack in --stack")
       .option("--force", "overwrite existing files");
     addExtensionOptions(command, initializers);
   },
@@ -88,14 +94,20 @@ export const init: CliCommand<InitOptions> = {
   json: "print the result as JSON {file, content, others, written}",
   async run({ options, show }) {
     const project = findProject(options.cwd ?? ".");
+    if (options.systemd) return addFiles(unitsOfStack(project, options), options, "schedule.md");
     if (options.github && options.stack === undefined && options.servers === undefined && project)
-      return addWorkflows(project.folder, options);
+      return addFiles(workflowFiles(project.folder), options, "environments.md");
     const input = process.stdin.isTTY && !options.yes ? openTerminalPrompt() : undefined;
     const { answers, out } = await collectAnswers(options, input?.query).finally(() => input?.close());
-    const files = { ...projectFiles(dirname(out)), ...(options.github ? workflowFiles(dirname(out)) : {}) };
+    const { stack, directory } = readStackFile(out);
+    const files = {
+      ...projectFiles(dirname(out)),
+      ...systemdFiles(project?.runsStackFiles ? project : { folder: resolve(dirname(out)) }, stack),
+      ...(options.github ? workflowFiles(dirname(out)) : {}),
+    };
     if (!options.force) requireNoConflict(files);
     const others = Object.keys(files);
-    resolveSshPathsFrom(readStackFile(out).directory);
+    resolveSshPathsFrom(directory);
     const observed = options.scan ? await scanServers(answers) : [];
     const scanned: Answers = options.scan
       ? { ...answers, servers: { kind: "listed", servers: observed } }
@@ -119,8 +131,22 @@ export const init: CliCommand<InitOptions> = {
   },
 };
 
-function addWorkflows(folder: string, { force }: InitOptions): Outcome {
-  const files = workflowFiles(folder);
+/** @throws UsageError unless the options name a stack of the project, and nothing else to create */
+function unitsOfStack(project: PulumiProject | undefined, { stack, servers, github }: InitOptions): NewFiles {
+  if (servers !== undefined || github)
+    throw new UsageError(
+      `--systemd only adds the units of an existing stack, and a new stack gets them anyway. Omit it, or ${github ? "--github" : "--servers"}`,
+    );
+  if (!project || stack === undefined)
+    throw new UsageError("--systemd needs an existing stack. In its project, pass --stack NAME");
+  if (stackNameFindings(stack).length > 0 || !existsSync(stackFileIn(project, stack)))
+    throw new UsageError(
+      `--stack: ${project.stackFolder} has no stack file for ${formatStackName(stack)}. To list the stacks, run: pulumi stack ls`,
+    );
+  return systemdFiles(project, stack);
+}
+
+function addFiles(files: NewFiles, { force }: InitOptions, guide: string): Outcome {
   if (!force) requireNoConflict(files);
   const others = Object.keys(files);
   const apply = async () => {
@@ -128,7 +154,7 @@ function addWorkflows(folder: string, { force }: InitOptions): Outcome {
     const created = others.map((file) => `Created ${file}`);
     return {
       report: { others, written: true },
-      text: joinLines(created, "Next: follow docs/guides/environments.md"),
+      text: joinLines(created, `Next: follow docs/guides/${guide}`),
     };
   };
   const change = { confirm: false, audit: false, apply } as const;
@@ -216,6 +242,7 @@ export function buildInitReport(
     ],
     `  npx consortium validate ${selection}${count}`,
     "  pulumi up",
+    "Then install the units in systemd/, which renew the certificates and back up: see docs/guides/schedule.md",
     "The pages that messages name are in node_modules/consortium. Start with docs/tutorial.md.",
   );
   return { text, complete: silent.length === 0 && !hasErrors(others) };

@@ -36,6 +36,7 @@ export interface InitOptions {
   readonly cwd?: string;
   readonly scan?: true;
   readonly github?: true;
+  readonly systemd?: true;
   readonly force?: true;
   readonly dryRun?: true;
 }

@@ -43,6 +43,9 @@ export function pinPulumiSdk(directory: string): string[] {
   return [`Added ${sdk} ${version} to ${relative(".", file)}. Install it now: ${install}`];
 }
 
+/** Turns text into a name that is valid for a Pulumi project and in a systemd unit's name. */
+export const validName = (text: string) => text.replace(/[^\w.-]/g, "-").slice(0, 100) || "network";
+
 /**
  * Returns the files that make a directory a Pulumi project for stack files. None if it already belongs to one.
  * @throws UsageError if the directory holds another program
@@ -62,15 +65,7 @@ export function projectFiles(directory: string): NewFiles {
   const files = {
     "Pulumi.yaml": [
       // A name such as 2026 needs quotes.
-      stringify(
-        {
-          name:
-            basename(folder)
-              .replace(/[^\w.-]/g, "-")
-              .slice(0, 100) || "network",
-        },
-        { version: "1.1" },
-      ).trim(),
+      stringify({ name: validName(basename(folder)) }, { version: "1.1" }).trim(),
       "description: A consortium network",
       `main: ${main}`,
       "runtime:",

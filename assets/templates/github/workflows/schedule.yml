@@ -3,7 +3,7 @@
 name: schedule
 on:
   schedule:
-    - cron: "23 1 * * *"
+    - cron: "7 2 * * *"
     - cron: "23 4 * * *"
 permissions:
   contents: read
@@ -17,5 +17,5 @@ jobs:
     steps:
       - env:
           GH_TOKEN: ${{ github.token }}
-          WORKFLOW: ${{ github.event.schedule == '23 1 * * *' && 'backup.yml' || 'drift.yml' }}
+          WORKFLOW: ${{ github.event.schedule == '7 2 * * *' && 'maintain.yml' || 'drift.yml' }}
         run: gh workflow run "$WORKFLOW" --repo "$GITHUB_REPOSITORY" --ref approved

@@ -79,6 +79,8 @@ jobs:
           if [ -z "$PASSPHRASE" ] || [ "${#PASSPHRASE}" -ge 32 ]; then exit 0; fi
           echo "::error::the passphrase of $STACK has fewer than 32 characters, and every branch can copy the encrypted state. Use one from openssl rand -base64 32; see node_modules/consortium/docs/guides/certificates.md#change-the-passphrase"
           exit 1
+      - uses: ./.github/actions/vault
+        if: vars.VAULT_ADDR != ''
       - uses: ./.github/actions/ssh-agent
         with:
           key: ${{ secrets.SSH_PRIVATE_KEY }}
@@ -90,8 +92,10 @@ jobs:
           AWS_REGION: ${{ vars.AWS_REGION }}
           AWS_ACCESS_KEY_ID: ${{ secrets.AWS_ACCESS_KEY_ID }}
           AWS_SECRET_ACCESS_KEY: ${{ secrets.AWS_SECRET_ACCESS_KEY }}
-          # An external signer's credentials. No other step of any workflow gets them.
+          # An external signer's login: an AppRole, or else a token.
           VAULT_ADDR: ${{ vars.VAULT_ADDR }}
+          VAULT_ROLE_ID: ${{ vars.VAULT_ROLE_ID }}
+          VAULT_SECRET_ID: ${{ secrets.VAULT_SECRET_ID }}
           VAULT_TOKEN: ${{ secrets.VAULT_TOKEN }}
         # Prevents the runner from interpreting server output as workflow commands.
         run: |

@@ -16,7 +16,7 @@ runs:
           exit 1
         fi
         # If the agent is not stopped, the key expires after the longest job timeout.
-        eval "$(ssh-agent -s -t 3h)" > /dev/null
+        eval "$(ssh-agent -s -t 120h)" > /dev/null
         printf '%s\n' "$KEY" | ssh-add -q -
         echo "SSH_AUTH_SOCK=$SSH_AUTH_SOCK" >> "$GITHUB_ENV"
         echo "SSH_AGENT_PID=$SSH_AGENT_PID" >> "$GITHUB_ENV"

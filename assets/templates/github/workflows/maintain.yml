@@ -1,24 +1,24 @@
-# Backs up each stack in the variable BACKUPS once a day, and deletes the backups that its retention does not keep.
+# Runs `consortium maintain` on each stack once a day, which renews certificates, publishes revocations and backs up.
 # schedule.yml starts it on the branch `approved`.
-name: backup
+name: maintain
 on:
   workflow_dispatch:
 permissions:
   contents: read
 jobs:
-  backup:
-    if: vars.BACKUPS != '' && github.ref == 'refs/heads/approved'
+  maintain:
+    if: vars.STACKS != '' && github.ref == 'refs/heads/approved'
     strategy:
       fail-fast: false
       matrix:
-        stack: ${{ fromJSON(vars.BACKUPS || '["none"]') }}
+        stack: ${{ fromJSON(vars.STACKS || '["none"]') }}
     runs-on: ${{ fromJSON(vars.RUNNER || '"ubuntu-24.04"') }}
     # The work grows with the ledger. This is GitHub's maximum; its hosted runners end a job after 6 hours.
     timeout-minutes: 7200
-    environment: ${{ matrix.stack }}-backup
+    environment: ${{ matrix.stack }}-maintain
     # Separate from the group in up.yml, so that it cancels no pending update. The lease keeps the two apart.
     concurrency:
-      group: backup-${{ matrix.stack }}
+      group: maintain-${{ matrix.stack }}
       cancel-in-progress: false
     env:
       STACK: ${{ matrix.stack }}
@@ -32,10 +32,12 @@ jobs:
           command -v restic && exit 0
           GOBIN="$RUNNER_TEMP/bin" go install github.com/restic/restic/cmd/restic@v0.18.1
           echo "$RUNNER_TEMP/bin" >> "$GITHUB_PATH"
+      - uses: ./.github/actions/vault
+        if: vars.VAULT_ADDR != ''
       - uses: ./.github/actions/ssh-agent
         with:
           key: ${{ secrets.SSH_PRIVATE_KEY }}
-      - name: create and prune
+      - name: maintain
         env:
           PULUMI_BACKEND_URL: ${{ vars.PULUMI_BACKEND_URL }}
           PULUMI_CONFIG_PASSPHRASE: ${{ secrets.PULUMI_CONFIG_PASSPHRASE }}
@@ -43,13 +45,16 @@ jobs:
           AWS_REGION: ${{ vars.AWS_REGION }}
           AWS_ACCESS_KEY_ID: ${{ secrets.AWS_ACCESS_KEY_ID }}
           AWS_SECRET_ACCESS_KEY: ${{ secrets.AWS_SECRET_ACCESS_KEY }}
+          # An external signer's login. A token would expire.
+          VAULT_ADDR: ${{ vars.VAULT_ADDR }}
+          VAULT_ROLE_ID: ${{ vars.VAULT_ROLE_ID }}
+          VAULT_SECRET_ID: ${{ secrets.VAULT_SECRET_ID }}
         run: |
           # Errors quote the servers' output, which must not be read as workflow commands.
           token=$(openssl rand -hex 16)
           echo "::stop-commands::$token"
           trap 'echo "::$token::"' EXIT
-          npx consortium backup create --stack "$STACK" --yes
-          npx consortium backup prune --stack "$STACK" --yes
+          npx consortium maintain --stack "$STACK" --yes
       - name: stop the SSH agent
         if: always()
         run: test -z "$SSH_AGENT_PID" || ssh-agent -k
