@@ -18,6 +18,7 @@ import {
 import type { OwnOrganization } from "../../src/program/fabric/organization.js";
 import { adminOf } from "../../src/program/fabric/organization.js";
 import type { PublicBundle } from "../../src/program/fabric/public-bundle.js";
+import type { Revocations } from "../../src/program/fabric/revocations.js";
 import { defined, detached, resolvedValue } from "../../src/program/outputs.js";
 import { failRun } from "../../src/program/run-error.js";
 import { keptRecords } from "../../src/program/teardown.js";
@@ -43,6 +44,7 @@ export interface ChannelConfigurationArgs {
   /** The organisations whose keys the stack holds. Their admins sign configuration updates. */
   readonly signers: readonly Organization[];
   readonly target: DeploymentTarget;
+  readonly revocations: Revocations;
   /** On Kafka: the hash of the block 0 that the stack created. */
   readonly created?: pulumi.Output<string | undefined> | undefined;
   /** The revision of each organisation's anchor peer list, which is recorded before the anchor peers are updated. */
@@ -131,11 +133,13 @@ export function channelConfiguration(
     ordering.healthGate,
     ...done,
   ]);
+  const publish = args.revocations.afterConfiguration(channel, genesisHash);
+  const published = { afterCreate: [...publish, ...setUp.begin], afterUpdate: publish };
   const configured = new ActionResource(
     `${channel}-config`,
     { action: "fabric:ChannelConfig", spec, secrets },
     // It is unknown in a preview, which would list all its entries as deleted.
-    { parent, dependsOn, hooks: { ...hooks, afterCreate: setUp.begin }, hideDiffs: ["spec.managed"] },
+    { parent, dependsOn, hooks: { ...hooks, ...published }, hideDiffs: ["spec.managed"] },
   );
   reportWaiting(`channel ${channel}`, configured.result);
   return { configured, genesisHash, endSetUp: setUp.end };

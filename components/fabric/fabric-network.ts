@@ -38,6 +38,7 @@ import type { Plan } from "../../src/topology/plan/model/plan.js";
 import { GenesisState } from "../genesis-state.js";
 import { Channel } from "./channel.js";
 import { channelConfiguration } from "./channel-configuration.js";
+import { FabricCa } from "./fabric-ca.js";
 import { Kafka, kafkaPartitions, ZooKeeper } from "./kafka.js";
 import { Orderers, ordererEndpoints } from "./orderers.js";
 import { Organization } from "./organization.js";
@@ -154,6 +155,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
       mode: target.mode,
     };
 
+    for (const one of signers) if (one.planned.fabricCa) new FabricCa(one, deployment);
     const orderers = this.#orderers(deployment, rotation);
     const ordering = this.#orderingService(orderers, target);
     const rollout = peerRollout(this.#of(organizations), deployment, this.#databases);
@@ -224,7 +226,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
       parent: this,
       protect: plan.data === "keep",
     });
-    return { plan, previous, target, material: files, records };
+    return { plan, previous, target, material: files, records, revocations: this.#revocations };
   }
 
   /** (ZooKeeper → Kafka →) orderers. A stack without orderers only joins the channels of other owners. */
@@ -268,7 +270,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
   }
 
   /** Configures the system channel on Kafka, and removes it after a migration to Raft. */
-  #systemChannel({ plan, target, records }: FabricDeployment, ordering: OrderingService) {
+  #systemChannel({ plan, target, records, revocations }: FabricDeployment, ordering: OrderingService) {
     const { fabric } = plan.networks;
     const signers = [...this.#organizations.values()];
     const name = systemChannelOf(fabric.ordering.consensus);
@@ -286,6 +288,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
         ordering,
         signers,
         target,
+        revocations,
         after: Promise.resolve([]),
       },
       this,

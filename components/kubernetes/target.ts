@@ -148,14 +148,36 @@ export class KubernetesTarget implements DeploymentTarget {
     const { hash, createDependencies } = describePod(this.#context, pod, material, { parent });
     // A dependent pod, such as a chaincode, has affinity to its member's pod, so it waits for that member's quorum.
     const served = service.belongsTo === undefined ? [] : [this.#healthGate.of(service.belongsTo)];
-    const resource = new k8s.apps.v1.Deployment(
-      pod.name,
-      { metadata: namespace.metadata(pod.name, pod.labels), spec: deploymentSpec(plan, pod, images, hash) },
-      namespace.options({
-        parent,
-        dependsOn: createDependencies(Promise.resolve(after).then((gates) => [...gates, ...served])),
-      }),
-    );
+    const metadata = namespace.metadata(pod.name, pod.labels);
+    const options = namespace.options({
+      parent,
+      dependsOn: createDependencies(Promise.resolve(after).then((gates) => [...gates, ...served])),
+    });
+    if (pod.workload === "StatefulSet") {
+      const spec = statefulSetSpec(plan, pod, images, hash);
+      const workload = new k8s.apps.v1.StatefulSet(pod.name, { metadata, spec }, options);
+      // As for a member, the gates must also run after a failed change was reverted.
+      const revision = new random.RandomId(
+        `${pod.name}-revision`,
+        { byteLength: 4, keepers: { hash } },
+        { parent },
+      );
+      const id = pulumi.interpolate`${pulumi.unsecret(workload.metadata.uid)}/${revision.hex}`;
+      const replaced = {
+        member: service.name,
+        pod: serverOf(plan, service) as Pod,
+        spec: hash,
+        container: id,
+      };
+      const resource = new ActionResource(
+        `${service.name}-pod`,
+        { action: "kubernetes:PodRevision", spec: replaced },
+        { parent, dependsOn: [workload], hooks: { beforeUpdate: [...this.#context.silence] } },
+      );
+      return { resource, id };
+    }
+    const spec = deploymentSpec(plan, pod, images, hash);
+    const resource = new k8s.apps.v1.Deployment(pod.name, { metadata, spec }, options);
     const budget = guestBudget(plan, service);
     if (budget)
       new k8s.policy.v1.PodDisruptionBudget(

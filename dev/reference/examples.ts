@@ -137,6 +137,7 @@ const examples: Readonly<Record<string, Settings>> = {
   "fabric.organizations.NAME.users[]": organization({
     users: ["User1", { name: "shop", csr: "requests/shop.csr" }],
   }),
+  "fabric.organizations.NAME.fabricCa": organization({ fabricCa: "s2" }),
   "fabric.organizations.NAME.clientCas[]": organization({
     clientCas: [{ certificateFile: "ca/users.pem", crlFile: "ca/users.crl" }],
   }),

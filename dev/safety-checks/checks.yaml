@@ -946,6 +946,27 @@ src/operations/fabric/publish-revocations.ts:
     test: test/operations/publish.test.ts
     title: the key of another identity
 
+src/operations/fabric/fabric-cas.ts:
+  - call: if (hasPendingOperations(
+    test: test/operations/fabric-ca.test.ts
+    title: during an update
+
+src/actions/fabric/ca/revocations.ts:
+  - call: if (!crl?.isFrom(
+    test: test/operations/fabric-ca.test.ts
+    title: signs its CRL with another key
+
+src/actions/fabric/ca/server.ts:
+  - call: repeatRevocations(
+    test: test/operations/fabric-ca.test.ts
+    title: a CA that has returned to older data
+
+components/fabric/fabric-ca.ts:
+  - call: dataGuard(
+    instead: '{}'
+    test: test/resources/fabric-ca.test.ts
+    title: its volume is checked
+
 src/actions/fabric/revocations.ts:
   - call: nodesInUse(
     instead: '[]'

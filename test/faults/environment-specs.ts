@@ -1,9 +1,12 @@
+import { relative } from "node:path";
 import { buildFabricImageSet, ensureImages } from "../../dev/lab/images/build.js";
 import { couchdbImage } from "../../dev/lab/images/couchdb/image.js";
+import { fabricCaImage } from "../../dev/lab/images/fabric-ca/image.js";
 import { currentLab } from "../../dev/lab/lab.js";
 import type { SimulatedCapacity } from "../../dev/lab/simulated-capacity.js";
 import { ensureWefePackage } from "../../dev/lab/wefe-package/build.js";
 import { hasMicromamba } from "../../dev/tools/conda.js";
+import { cachePath, root } from "../../src/runtime/checkout.js";
 import { fabricCaPrograms } from "../support/fabric-ca.js";
 import { importOnAllNodes } from "./cluster.js";
 import { type Edit, mychannelOf, organizationOf, redefineChaincode, useArchives } from "./edits.js";
@@ -56,6 +59,32 @@ async function withCouchdb(logProgress: (line: string) => void): Promise<Edit> {
   return (config) => {
     useArchives(config, archives);
     for (const name of ["Org1", "Org5"]) organizationOf(config, name).stateDatabase = "couchdb";
+  };
+}
+
+function checkFabricCa(): string | undefined {
+  return fabricCaPrograms
+    ? checkMicromamba()
+    : "set CONSORTIUM_FABRIC_CA_PROGRAMS to a directory with fabric-ca-server and fabric-ca-client";
+}
+
+const fabricCaArchives = () => `fabric-ca-${currentLab().name}`;
+
+/** Reduces the network to one orderer and one peer on s1, and adds the image of Fabric CA. */
+async function withFabricCaImage(logProgress: (line: string) => void): Promise<Edit> {
+  const archives = await buildFabricImageSet(
+    fabricCaArchives(),
+    [fabricCaImage(fabricCaPrograms)],
+    logProgress,
+  );
+  return (config) => {
+    minimal(config);
+    useArchives(config, archives);
+    const { organizations, ordering } = config["consortium:fabric"];
+    delete organizations.Org5;
+    ordering.orderers = { orderer0: "s1" };
+    mychannelOf(config).organizations = ["Org1"];
+    redefineChaincode(config, { sequence: 1, policy: "OR('Org1MSP.peer')" });
   };
 }
 
@@ -172,10 +201,14 @@ export const environmentSpecs: Readonly<Record<EnvironmentName, EnvironmentSpec>
   signer: {
     ...raftKept,
     stack: "faults-signer",
-    missingPrerequisite: () =>
-      fabricCaPrograms
-        ? checkMicromamba()
-        : "set CONSORTIUM_FABRIC_CA_PROGRAMS to a directory with fabric-ca-server and fabric-ca-client",
+    missingPrerequisite: checkFabricCa,
+  },
+  fabricCa: {
+    ...onRaft,
+    stack: "faults-ca",
+    hosts: ["s1", "s2"],
+    missingPrerequisite: checkFabricCa,
+    prepare: withFabricCaImage,
   },
   // Its scenarios create a project for each owner, and do not deploy this stack.
   partners: {
@@ -236,6 +269,17 @@ export const environmentSpecs: Readonly<Record<EnvironmentName, EnvironmentSpec>
     prepare: async () => (config) => {
       minimal(config);
       config["consortium:fabric"].ordering.orderers = { orderer0: "s1" };
+    },
+  },
+  kubernetesFabricCa: {
+    ...onCluster,
+    stack: "faults-k8s-ca",
+    nodes: 1,
+    missingPrerequisite: checkFabricCa,
+    async prepare(logProgress) {
+      const edit = await withFabricCaImage(logProgress);
+      await importOnAllNodes(relative(root, cachePath("images", fabricCaArchives())), "fabric-ca");
+      return edit;
     },
   },
   kubernetesKafka: {

@@ -12,6 +12,7 @@ export const environmentDescriptions = {
   kafkaTls: "Fabric on Kafka with TLS and retained data, 5 hosts",
   raftKept: "Fabric on Raft with retained data, 2 hosts",
   signer: "Fabric on Raft with SoftHSM, Vault and Fabric CA, 2 hosts",
+  fabricCa: "Fabric on Raft with one peer, and Fabric CA, 2 hosts",
   partners: "Fabric with several owners, 3 hosts and a cluster of 1 node",
   fisco: "FISCO BCOS 3.x Air, 6 hosts",
   fiscoSm: "FISCO BCOS 3.x Air with SM cryptography, 6 hosts",
@@ -22,6 +23,7 @@ export const environmentDescriptions = {
   kubernetesRaft: "Fabric on Raft, a cluster of 3 nodes",
   kubernetesFabric24: "Fabric 2.4 on Raft, a cluster of 3 nodes",
   kubernetesSmall: "Fabric on Raft, a cluster of 1 node",
+  kubernetesFabricCa: "Fabric on Raft with one peer, and Fabric CA, a cluster of 1 node",
   kubernetesKafka: "Fabric on Kafka with TLS and retained data, a cluster of 4 nodes",
 } as const;
 

@@ -72,6 +72,7 @@ const features: Readonly<Record<string, readonly Cell[]>> = {
   "SM cryptography": ["n/a", "n/a", "n/a", "n/a", ["fisco-sm"], "n/a", "n/a"],
   "External signer": ["CI", [], [], [], "n/a", "n/a", "n/a"],
   "Client CAs": [["manual"], [], [], [], "n/a", "n/a", "n/a"],
+  "Fabric CA": [["fabric-ca"], [], [], ["kubernetes-fabric-ca"], "n/a", "n/a", "n/a"],
   "Other owners": ["CI", [], [], ["three-owners"], ["fisco-partners"], "n/a", ["wefe-partners"]],
   Alerts: [
     "CI",

@@ -31,6 +31,7 @@ import { diskFull } from "./scenarios/disk-full.js";
 import { brokerDisksLost, raftOrdererMoved, serverReplaced } from "./scenarios/disk-lost.js";
 import { localRepairs, releaseFailed } from "./scenarios/drills.js";
 import { expiredWithLostDisk, kafkaExpired, podsExpired } from "./scenarios/expired.js";
+import { fabricCaInPod, fabricCaRestored } from "./scenarios/fabric-ca.js";
 import { killFirstUp, setUpKilled } from "./scenarios/kill-first-up.js";
 import { alarmsRaised } from "./scenarios/kubernetes/alarms.js";
 import { imagesChanged, kafkaInPods } from "./scenarios/kubernetes/changed.js";
@@ -123,6 +124,8 @@ export const scenarios: readonly Scenario[] = [
   rotated,
   ownRoot,
   signer,
+  fabricCaRestored,
+  fabricCaInPod,
   bftChanged,
   fabricUpgraded,
   releaseUpgraded,

@@ -59,8 +59,8 @@ export class Issuers {
   }
 
   trusted(cas: TrustedCas): TrustedIssuers {
-    const issuing = this.#create(cas.issuing);
-    const other = cas.other && this.#create(cas.other);
+    const issuing = this.create(cas.issuing);
+    const other = cas.other && this.create(cas.other);
     const { certificatePem } = issuing.authority;
     return {
       issuing,
@@ -127,7 +127,8 @@ export class Issuers {
     return signed;
   }
 
-  #create(planned: PlannedCa): Issuer {
+  /** Creates a CA. */
+  create(planned: PlannedCa): Issuer {
     const { name, label, commonName, given } = planned;
     const { parent, lifetime, secrets } = this.#context;
     const args = {

@@ -8,6 +8,7 @@ import type { OrganizationPkiPlan } from "../../../src/topology/fabric/changes/p
 import { material } from "../../../src/topology/fabric/plan/material.js";
 import { monitorUser } from "../../../src/topology/fabric/plan/organizations.js";
 import type { KeyPair } from "../../pki/certificate-authority.js";
+import { fabricCaPki } from "./fabric-ca-pki.js";
 import type { Issuer, IssuerContext } from "./issuers.js";
 import { Issuers } from "./issuers.js";
 
@@ -26,6 +27,7 @@ export function organizationPki(planned: OrganizationPkiPlan, context: IssuerCon
   const proposed = planned.proposed && issuers.propose(planned.proposed, tlsCa.issuing);
   const users = issueUsers(planned, issuers, ca.issuing);
   const admin = planned.ordererAdmin && issueOrdererAdmin(planned.ordererAdmin, issuers, tlsCa.bundle);
+  const fabricCa = fabricCaPki(planned, issuers, tlsCa.issuing, context.parent);
   // Last, so that a signer that fails earlier leaves the stored CRLs as the CA database records them.
   const [crl, otherCrl] = issuers.crls(ca, planned.crls.local, "crl");
   const published = issuers.crls(ca, planned.crls.published, "channel-crl");
@@ -39,7 +41,10 @@ export function organizationPki(planned: OrganizationPkiPlan, context: IssuerCon
   };
   return {
     mspId,
-    clientCas,
+    clientCas: clientCas && {
+      ...clientCas,
+      roots: [...clientCas.roots, ...(fabricCa ? [fabricCa.certificate] : [])],
+    },
     caPem: ca.issuing.authority.chainPem,
     tlsCaPem: tlsCa.issuing.authority.certificatePem,
     tlsCaBundle: tlsCa.bundle,
@@ -52,6 +57,7 @@ export function organizationPki(planned: OrganizationPkiPlan, context: IssuerCon
     material: new Map([
       ...Object.entries(files).flatMap(([file, content]) => (content ? [[file, content] as const] : [])),
       ...nodes.flatMap(nodeMaterial),
+      ...(fabricCa?.material ?? []),
     ]),
     people: users.people,
     requested: users.requested,
@@ -59,6 +65,7 @@ export function organizationPki(planned: OrganizationPkiPlan, context: IssuerCon
     proposedCertificate: proposed?.certificatePem,
     expiry: issuers.expiry,
     ...(admin && { ordererAdmin: admin.client }),
+    ...(fabricCa && { registrar: fabricCa.registrar }),
   };
 }
 

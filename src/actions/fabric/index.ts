@@ -21,6 +21,7 @@ export const fabricActions = {
     "batch-timeout": async () => (await import("./channel/batch-timeout.js")).replaceBatchTimeout,
     "fabric:Revocations": async () => (await import("./channel/publish-crls.js")).publishCrls,
     "publish-missing-crls": async () => (await import("./channel/missing-crls.js")).publishMissingCrls,
+    "open-fabric-ca": async () => (await import("./ca/server.js")).openCa,
     "fabric:KeyProposal": async () => (await import("./channel/rotate-consenter.js")).proposeConsenterKey,
     "rotate-consenter": async () => (await import("./channel/rotate-consenter.js")).rotateConsenter,
     "fabric:ManagedSettings": async () => (await import("./channel/managed.js")).managed,

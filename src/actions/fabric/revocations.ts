@@ -3,6 +3,7 @@
 import type { Revocation } from "../../config/fabric/certificates.js";
 import type { SigningIdentity } from "../../protocols/fabric/blocks/index.js";
 import type { PublicOrganization } from "../../protocols/fabric/blocks/msp.js";
+import { keyFingerprint } from "../../protocols/fabric/blocks/policy/identity.js";
 import { signWithKey } from "../../protocols/fabric/pki/certificate.js";
 import { crlOf } from "../../protocols/fabric/pki/crl.js";
 import { summarize } from "../../protocols/formats/certificate-summary.js";
@@ -10,6 +11,7 @@ import { scaled } from "../../runtime/limits.js";
 import type { Status } from "../../state/status.js";
 import { formerChannels, recordedGenesisHash } from "../../topology/fabric/changes/history/known-channels.js";
 import { withRecordedCrls } from "../../topology/fabric/changes/pki/client-cas.js";
+import { fabricCaRevocationsOf, storedClientCa } from "../../topology/fabric/changes/pki/fabric-ca.js";
 import { domainOf } from "../../topology/fabric/changes/pki/issued.js";
 import { signingRevocations, unpublishedIn } from "../../topology/fabric/changes/pki/publication.js";
 import { mergeRevocations, withLocalMsps } from "../../topology/fabric/changes/pki/revocation.js";
@@ -29,6 +31,7 @@ import { channelBeingDeleted } from "../../topology/fabric/state/status.js";
 import { watchedQuorum } from "../gates/member.js";
 import { replicaLocation } from "../records/journal.js";
 import { actions } from "../registry.js";
+import type { MissingCrlsSecrets } from "./channel/missing-crls.js";
 import { ledgerVolumes } from "./ledger/ledger-volumes.js";
 import { ordererConnections } from "./orderer-connections.js";
 import { allRelays } from "./relays.js";
@@ -45,6 +48,8 @@ export interface PublishOptions {
   readonly admins?: readonly SigningIdentity[];
   /** The names of the channels, or `own` for those of the stack's orderers. Default: all that the state knows. */
   readonly channels?: readonly string[] | "own";
+  /** The hash of block 0 of each channel that the state does not know yet. */
+  readonly created?: Readonly<Record<string, string>>;
   /** Set if the channels have just started, and may need the full time also for earlier revocations. */
   readonly isUrgent?: boolean;
   /** The IDs of the risks that the operator has accepted. Default: none. */
@@ -112,7 +117,13 @@ async function publishEntries(
   plan: PlanWithFabric,
   fabric: FabricPlan,
   status: Status,
-  { admins, channels, isUrgent, risks = [] }: PublishOptions & Required<Pick<PublishOptions, "admins">>,
+  {
+    admins,
+    channels,
+    created,
+    isUrgent,
+    risks = [],
+  }: PublishOptions & Required<Pick<PublishOptions, "admins">>,
 ): Promise<Omit<RevocationReport, "left">> {
   const revoked = revokedCertificates(fabric, issuedIn(status), fabric.revoked);
   if (revoked.length === 0) return { published: [], failures: [] };
@@ -126,6 +137,7 @@ async function publishEntries(
       );
   const spec = {
     ...access,
+    genesisHashes: { ...access.genesisHashes, ...created },
     channels: names,
     revoked,
     deadlineSeconds,
@@ -206,7 +218,7 @@ function signersOf({ stack, networks: { fabric } }: PlanWithFabric, admins: read
 }
 
 /** Returns a function that signs an organisation's CRLs, once for all channels. */
-function crlSigner(fabric: FabricPlan, status: Status): (mspId: string) => Promise<PublicOrganization> {
+function crlSigner(fabric: FabricPlan, status: Status): MissingCrlsSecrets["crlsOf"] {
   const signed = new Map<string, Promise<PublicOrganization>>();
   const sign = async (organization: PlannedOrganization): Promise<PublicOrganization> => {
     const { mspId, domain, clientCas } = organization;
@@ -221,12 +233,32 @@ function crlSigner(fabric: FabricPlan, status: Status): (mspId: string) => Promi
       crls: [...crls.flat(), ...(clientCas?.crls ?? [])],
     };
   };
-  return (mspId) =>
-    signed.getOrInsertComputed(mspId, async () => {
-      const organization = organizationsOf(fabric).find((one) => one.mspId === mspId);
-      if (!organization) throw new Error(`the plan has no organisation ${mspId}`);
-      return sign(organization);
-    });
+  return async (mspId, accepted) => {
+    const organization = organizationsOf(fabric).find((one) => one.mspId === mspId);
+    if (!organization) throw new Error(`the plan has no organisation ${mspId}`);
+    const { crls = [], ...cas } = await signed.getOrInsertComputed(mspId, () => sign(organization));
+    return { ...cas, crls: [...crls, ...fabricCaCrl(organization.name, accepted, fabric, status)] };
+  };
+}
+
+/**
+ * Signs a CRL of an organisation's Fabric CA with only the entries that a channel lacks. A channel keeps every CRL, so
+ * complete ones would make its configuration grow with the square of the revocations.
+ */
+function fabricCaCrl(
+  organization: string,
+  accepted: readonly RevokedCertificate[],
+  fabric: FabricPlan,
+  status: Status,
+): string[] {
+  const { certificate, key } = storedClientCa(organization, status) ?? {};
+  if (!certificate || !key) return [];
+  const lacking = new Set(accepted.map(({ serial }) => serial));
+  const entries = fabricCaRevocationsOf(fabric, issuedIn(status))
+    .filter(({ ca }) => ca === keyFingerprint(certificate))
+    .map(({ serials, date }) => ({ date, serials: serials.filter((serial) => lacking.has(serial)) }))
+    .filter(({ serials }) => serials.length > 0);
+  return entries.length > 0 ? [signWithKey(crlOf(certificate, entries), key)] : [];
 }
 
 /** Reuses a signer's stored signature, because a rotation may be replacing a key that the signer has lost. */

@@ -19,6 +19,7 @@ import type { FabricGenesisSettings } from "../../topology/fabric/changes/histor
 import type { ForwardDirection } from "../../topology/fabric/changes/migration/phases.js";
 import type { PlacedBroker } from "../../topology/fabric/health/quorums/reassignment.js";
 import type { ServicePackage } from "../../topology/fabric/plan/chaincode/package.js";
+import type { CaLogin } from "../../topology/fabric/plan/fabric-ca.js";
 import type { MessagingCluster } from "../../topology/fabric/plan/types.js";
 import type {
   AdminContext,
@@ -193,6 +194,8 @@ export interface OperatedOrganization {
   readonly revoked?: readonly string[];
   /** The certificates of the users that hold their own key. */
   readonly requested?: Readonly<Record<string, string>>;
+  /** Its Fabric CA, with the name that the connection profile uses. */
+  readonly fabricCa?: { readonly name: string; readonly registrar: CaLogin };
 }
 
 /** `gate:CouchDB`: waits until CouchDB responds on its own server, and checks that its peer can use it. */

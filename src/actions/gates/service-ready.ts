@@ -1,5 +1,5 @@
 import { platformOf, withRuntime } from "../../runtime/create-runtime.js";
-import { asHost } from "../../runtime/pod.js";
+import { isPod } from "../../runtime/pod.js";
 import type { Action } from "../action.js";
 import type { ServiceReadySpec } from "../specs.js";
 import { markVolumesScript, refuseRecreatedVolumes } from "./data-loss.js";
@@ -7,7 +7,7 @@ import { waitForService } from "./probe-service.js";
 
 /** Waits until a service is ready. A failure shows the unmet conditions and logs. See {@link ServiceReadySpec}. */
 export const serviceReady: Action<ServiceReadySpec> = {
-  run: (spec) =>
+  run: (spec, _secrets, _previous, acceptedFor) =>
     withRuntime(async (runtime, connections) => {
       await refuseRecreatedVolumes(
         { ...spec, volumes: spec.data?.volumes ?? [] },
@@ -15,13 +15,16 @@ export const serviceReady: Action<ServiceReadySpec> = {
         (volume) =>
           `${platformOf(spec.server).removalCommand(spec.container, volume)}, then pulumi up --refresh`,
       );
-      await waitForService(spec, runtime);
-      if (spec.data)
-        await connections.runAsRoot(
-          asHost(spec.server),
-          "marking the data volumes",
-          markVolumesScript(spec.data),
-        );
-      return { name: spec.name, state: "up" };
+      const { name, server, data } = spec;
+      const wait = () => waitForService(spec, runtime);
+      if (!data) await wait();
+      else if (isPod(server)) {
+        const { withGuardedClaims } = await import("../kubernetes/guarded-claims.js");
+        await withGuardedClaims({ name, pod: server, data }, acceptedFor(data.stack), wait);
+      } else {
+        await wait();
+        await connections.runAsRoot(server, "marking the data volumes", markVolumesScript(data));
+      }
+      return { name, state: "up" };
     }),
 };

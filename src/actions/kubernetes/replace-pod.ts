@@ -9,14 +9,16 @@ import { logProgress } from "../../runtime/scope.js";
 import type { Action } from "../action.js";
 import { type GateSecrets, withClient } from "../gates/client-port.js";
 import { waitUntilMayStop } from "../gates/may-stop.js";
+import { deadlineSeconds } from "../gates/member.js";
 import { waitUntil } from "../gates/wait.js";
 import { createUpLease, withLease } from "../records/lease.js";
 import { isBootstrapping, readStoredState } from "../records/stored-state.js";
 import type { GateQuorum } from "../specs.js";
 
-/** A member whose StatefulSet was created or changed. */
+/** A service whose StatefulSet was created or changed. */
 export interface ReplacePodSpec {
-  readonly quorum: GateQuorum;
+  /** Absent for a service outside a quorum. */
+  readonly quorum?: GateQuorum;
   readonly member: string;
   readonly pod: Pod;
   /** The spec hash that the member's pod must have in its annotation. */
@@ -33,13 +35,14 @@ export const replacePod: Action<ReplacePodSpec, GateSecrets, { readonly containe
   run: ({ member, pod, spec, container, ...rest }, secrets, previous) =>
     withRuntime(async (runtime, connections) => {
       if (previous?.container === container) return { container };
-      const quorum = withClient(rest.quorum, secrets);
-      const kept = await readStoredState(quorum, connections);
-      await waitUntilObserved(pod, quorum.deadlineSeconds);
+      const quorum = rest.quorum && withClient(rest.quorum, secrets);
+      const kept = quorum && (await readStoredState(quorum, connections));
+      await waitUntilObserved(pod, quorum?.deadlineSeconds ?? deadlineSeconds);
       const { workload, pod: old } = await findPod(pod);
       if (old && old.metadata?.annotations?.[specAnnotation] !== spec) {
-        const isUnmarked = isBootstrapping(kept);
-        if (isUnmarked && !(await isOlderThanRecords(pod, workload))) await deletePodAndWait(pod, old);
+        const isUnmarked = kept && isBootstrapping(kept);
+        if (!quorum || (isUnmarked && !(await isOlderThanRecords(pod, workload))))
+          await deletePodAndWait(pod, old);
         else
           await withLease(
             createUpLease(quorum),
@@ -68,9 +71,9 @@ async function isOlderThanRecords(
 }
 
 /** Waits until the StatefulSet controller has observed the change. Until then, it would recreate the old pod. */
-function waitUntilObserved(pod: Pod, deadlineSeconds: number): Promise<void> {
+function waitUntilObserved(pod: Pod, seconds: number): Promise<void> {
   return waitUntil({
-    deadlineSeconds,
+    deadlineSeconds: seconds,
     logProgress: (line) => logProgress(`waiting ${line}`),
     async probe() {
       const { workload, pod: old } = await findPod(pod);

@@ -56,6 +56,8 @@ Adds the keys in fabric.revoked, and the new entries in the CRLs of client CAs, 
 needs only a channel that can commit, and the organisation's keys. It takes no lock and restarts nothing. The next
 pulumi up records the revocations, and issues the next keys.
 
+It also reads each deployed Fabric CA, publishes its revocations, and records them in the state. They need no update.
+
 The key of a running node, and that of the admin who signs, are left to the update that replaces them. To revoke a
 node at once, stop it first.
 
@@ -65,7 +67,7 @@ Examples:
 
 Exit status:
   0  every channel has the revocations, or there are none
-  1  a precondition failed, or a channel may still accept a revoked key
+  1  a precondition failed, a client CA's CRL could not be read, or a channel may still accept a revoked key
   2  the Pulumi state could not be read, or is stale
   3  a key that is in use is left to pulumi up`;
 

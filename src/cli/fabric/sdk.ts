@@ -8,6 +8,7 @@ import { readOutput } from "../../operations/stack/state.js";
 import { summarize } from "../../protocols/formats/certificate-summary.js";
 import type { Status } from "../../state/status.js";
 import type { ConnectionProfile } from "../../topology/fabric/plan/profile.js";
+import { registrarBundle, registrarSecrets } from "../../topology/fabric/plan/registrar-bundle.js";
 import {
   type Application,
   certificateFile,
@@ -17,17 +18,18 @@ import {
 import type { FabricPlan } from "../../topology/fabric/plan/types.js";
 import { issuedIn } from "../../topology/fabric/state/pki.js";
 import { appliedPlan } from "../../topology/plan/model/plan.js";
-import type { BundleExporter } from "../command-extension.js";
+import type { BundleExporter, ClientBundle } from "../command-extension.js";
 import { deliveredCertificate } from "./certs-inventory.js";
 
 const help = `
 Writes the connection profile, one user's certificate and key, the peer and orderer CA certificates, and
 the /etc/hosts entries that an SDK needs for service discovery.
 For a user with a CSR, the stack has no key: add it as msp/keystore/key.pem.
---certificate-only writes msp/signcerts/cert.pem, and needs no passphrase.`;
+--certificate-only writes msp/signcerts/cert.pem, and needs no passphrase.
+With --registrar, it writes a home directory for fabric-ca-client instead of a user's files.`;
 
 /** `sdk` for a Fabric network. */
-export const fabricBundleExporter: BundleExporter<{ readonly user?: string }> = {
+export const fabricBundleExporter: BundleExporter<{ readonly user?: string; readonly registrar?: true }> = {
   key: "fabric",
   title: "Fabric",
   help,
@@ -38,11 +40,16 @@ export const fabricBundleExporter: BundleExporter<{ readonly user?: string }> = 
   ],
   options: [
     new Option("--user <name>", "user to export (default: the organisation's only user other than Admin)"),
+    new Option("--registrar", "export the registrar of the organisation's Fabric CA").conflicts([
+      "user",
+      "certificateOnly",
+    ]),
   ],
   organizationsKey: "organizations",
   async bundle(stackRef, organization, options) {
     const operations = await readOperations(stackRef);
     const profiles = await readOutput<Record<string, ConnectionProfile>>(stackRef, "connectionProfiles");
+    if (options.registrar) return registrarOf(operations, profiles, organization);
     const application = applicationOf(operations, profiles, organization, options.user);
     const { user } = application;
     return {
@@ -85,6 +92,26 @@ function currentCertificate(identity: string, fabric: FabricPlan, status: Status
   const original = status.keyResources.get(`${identity}-cert`)?.certificate;
   const pem = original && deliveredCertificate(original, fabric, issuedIn(status));
   return pem && fabric.revoked.every(({ key }) => key !== summarize(pem).key) ? pem : undefined;
+}
+
+/** @throws UsageError if the organisation has no Fabric CA */
+function registrarOf(
+  { organizations }: Operations,
+  profiles: Readonly<Record<string, ConnectionProfile>>,
+  organization: string,
+): ClientBundle {
+  const { fabricCa } = organizations.find(({ name }) => name === organization) ?? {};
+  const profile = profiles[organization];
+  if (!fabricCa || !profile)
+    throw new UsageError(
+      `${organization} has no Fabric CA. Set fabric.organizations.${organization}.fabricCa to a server, and run pulumi up`,
+    );
+  return {
+    subject: `the registrar of ${organization}`,
+    identity: { organization, registrar: fabricCa.registrar.name },
+    files: registrarBundle(profile, fabricCa.name, fabricCa.registrar),
+    secrets: registrarSecrets,
+  };
 }
 
 /** Selects one identity from the stack outputs. @throws UsageError that lists the available names */

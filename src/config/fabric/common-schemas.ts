@@ -52,33 +52,51 @@ export const endpointSchema = z
   })
   .meta({ examples: ["peer0.example.com:7051"] });
 
+const placedNode = z.strictObject({
+  server: name.meta({ description: "Server that runs the node." }),
+  port: port.optional().meta({
+    description: "Listen port. Default: the role's standard port, or the next free port on the server.",
+  }),
+  logLevel: logLevel.default("info"),
+  dataDirectory: diskDirectory.optional().meta({
+    description:
+      "Existing directory on the server, such as the mount point of a disk, in which the ledger and a peer's CouchDB get subdirectories. Changing it moves them. Default: Docker's data-root.",
+    examples: ["/mnt/disk2"],
+  }),
+  externalEndpoint: endpointSchema.optional().meta({
+    description:
+      "`host:port` at which applications and other organisations' peers reach the node, e.g. through port forwarding. Default: the server's `externalAddress` with the node's port.",
+  }),
+  sans: z.array(networkAddress).optional().meta({
+    description:
+      "Additional DNS names and IP addresses (subject alternative names) for the node's TLS certificate.",
+  }),
+  ...overrideFields,
+});
+
+const withServer = (value: unknown) => (typeof value === "string" ? { server: value } : value);
+
 /** `orderer0: o1` is short for `orderer0: { server: o1 }`. */
 export const placedNodeSchema = z
+  .preprocess(withServer, placedNode)
+  .meta({ description: "`NAME: SERVER` is short for `NAME: { server: SERVER }`." });
+
+/** A Fabric CA server that the stack deploys. */
+export const fabricCaSchema = z
   .preprocess(
-    (value) => (typeof value === "string" ? { server: value } : value),
-    z.strictObject({
-      server: name.meta({ description: "Server that runs the node." }),
-      port: port.optional().meta({
-        description: "Listen port. Default: the role's standard port, or the next free port on the server.",
-      }),
-      logLevel: logLevel.default("info"),
-      dataDirectory: diskDirectory.optional().meta({
-        description:
-          "Existing directory on the server, such as the mount point of a disk, in which the ledger and a peer's CouchDB get subdirectories. Changing it moves them. Default: Docker's data-root.",
-        examples: ["/mnt/disk2"],
-      }),
+    withServer,
+    placedNode.omit({ logLevel: true, dataDirectory: true }).extend({
+      server: name.meta({ description: "Server that runs the CA." }),
       externalEndpoint: endpointSchema.optional().meta({
         description:
-          "`host:port` at which applications and other organisations' peers reach the node, e.g. through port forwarding. Default: the server's `externalAddress` with the node's port.",
+          "`host:port` at which applications reach the CA, e.g. through port forwarding. Default: the server's `externalAddress` with the CA's port.",
       }),
-      sans: z.array(networkAddress).optional().meta({
-        description:
-          "Additional DNS names and IP addresses (subject alternative names) for the node's TLS certificate.",
-      }),
-      ...overrideFields,
     }),
   )
-  .meta({ description: "`NAME: SERVER` is short for `NAME: { server: SERVER }`." });
+  .meta({
+    description:
+      "Deploys Fabric CA, at which applications register and enroll clients. It has its own key, and cannot issue admins, peers or orderers. `SERVER` is short for `{ server: SERVER }`.",
+  });
 
 /** A channel's name (Fabric, common/configtx/validator.go). */
 export const channelPattern = /^[a-z][a-z0-9.-]{0,248}$/;

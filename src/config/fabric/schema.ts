@@ -4,7 +4,7 @@ import { imageReference, imageRepository } from "../images-schema.js";
 import { overrideFields } from "../overrides.js";
 import { domain, fingerprintOf, name, networkAddress, port, sha256Hex } from "../server-schema.js";
 import { certificates, intermediateCa, revocation, signer } from "./certificates.js";
-import { channelPattern, mspId, placedNodeSchema } from "./common-schemas.js";
+import { channelPattern, fabricCaSchema, mspId, placedNodeSchema } from "./common-schemas.js";
 import { ordering } from "./ordering.js";
 import type { DetectedSource } from "./source/types.js";
 
@@ -171,6 +171,7 @@ const organization = z.strictObject({
   users: z.array(user).prefault(["User1"]).meta({
     description: "Client identities in addition to Admin. Revoke a user before you remove or rename it.",
   }),
+  fabricCa: fabricCaSchema.optional(),
   clientCas: z.array(clientCa).default([]).meta({
     description:
       "The organisation's own CAs. Their certificates with OU=client are clients on its channels. They cannot be admins, peers or orderers.",

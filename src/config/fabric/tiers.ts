@@ -19,6 +19,13 @@ const professional =
 const enterprise =
   "Huawei BCS user guide, tables 1-1 and 2-4: 4 orderers and 10 peers on 8 vCPUs, 16 GB and 510 GB of disk";
 
+const fabricCa = {
+  cpus: 0.25,
+  memoryMiB: 256,
+  diskMiB: 1 * GiB,
+  source: "measured 40 MB, and 2 KB of disk for each certificate",
+};
+
 /** Resource limits of the Fabric roles by tier. */
 export const fabricTiers = {
   trial: {
@@ -45,6 +52,7 @@ export const fabricTiers = {
     },
     peer: { cpus: 0.5, memoryMiB: 512, diskMiB: 1 * GiB, source: "measured 71 MB" },
     chaincode: { cpus: 0.25, memoryMiB: 128, diskMiB: 128, source: "measured 13 MB (Go)" },
+    "fabric-ca": { ...fabricCa, cpus: 0.1, memoryMiB: 128 },
   },
   economy: {
     zookeeper: {
@@ -88,6 +96,7 @@ export const fabricTiers = {
       diskMiB: 1 * GiB,
       source: "estimate: 20 times the measured 13 MB",
     },
+    "fabric-ca": fabricCa,
   },
   production: {
     zookeeper: {
@@ -131,17 +140,20 @@ export const fabricTiers = {
       diskMiB: 1 * GiB,
       source: "the part of a Huawei BCS peer (4 vCPUs, 8 GB) that the peer, CouchDB and system do not use",
     },
+    "fabric-ca": fabricCa,
   },
   professional: {
     orderer: { cpus: 0.25, memoryMiB: 512, diskMiB: 50 * GiB, source: professional },
     couchdb: { cpus: 0.2, memoryMiB: 384, diskMiB: 20 * GiB, source: professional },
     peer: { cpus: 0.5, memoryMiB: 768, diskMiB: 60 * GiB, source: professional },
     chaincode: { cpus: 0.1, memoryMiB: 128, diskMiB: 128, source: professional },
+    "fabric-ca": fabricCa,
   },
   enterprise: {
     orderer: { cpus: 0.25, memoryMiB: 512, diskMiB: 30 * GiB, source: enterprise },
     couchdb: { cpus: 0.2, memoryMiB: 384, diskMiB: 10 * GiB, source: enterprise },
     peer: { cpus: 0.4, memoryMiB: 768, diskMiB: 25 * GiB, source: enterprise },
     chaincode: { cpus: 0.1, memoryMiB: 128, diskMiB: 128, source: enterprise },
+    "fabric-ca": fabricCa,
   },
 } as const satisfies TierRows;

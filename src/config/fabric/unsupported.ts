@@ -75,9 +75,9 @@ export const fabricUnsupported: readonly UnsupportedFeature[] = [
   },
   {
     feature: "node and admin certificates from Fabric CA",
-    paths: ["fabric.ca|cas", `${organization}.ca|fabricCa`, "fabric.ordering.organization.ca|fabricCa"],
+    paths: ["fabric.ca|cas", `${organization}.ca`, "fabric.ordering.organization.ca|fabricCa"],
     remedy:
-      "remove the key; the stack issues these certificates. To place its CA under your root, set `intermediateCas`. To trust your CA for clients, set `clientCas`",
+      "remove the key; the stack issues these certificates. To place its CA under your root, set `intermediateCas`. For clients, set `fabricCa` to deploy Fabric CA, or `clientCas` to trust yours",
   },
   {
     feature: "node keys in a hardware security module",

@@ -322,7 +322,7 @@ export class VolumeJob {
 
   /** Saves the service's volumes as the directories `0`, `1` and so on. @throws Error */
   async save(args: readonly string[], options: JobOptions) {
-    const { name, volumes } = this.service;
+    const { name, role, volumes } = this.service;
     const paths = this.#volumes.map((_, index) => String(index));
     const checks = this.#required.map(
       (volume) =>
@@ -333,6 +333,7 @@ export class VolumeJob {
       "--json",
       ...args,
       ...this.#liveFiles.flatMap(({ temporary }) => temporary).map((one) => `--exclude=${one}`),
+      ...(traitsOf(role).unsaved ?? []).map((one) => `--exclude=${one}`),
       ...paths,
     );
     const listing = `ls -lAR --full-time ${[...volumes.keys()].join(" ")}`;

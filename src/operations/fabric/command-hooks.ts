@@ -112,8 +112,8 @@ const backup: Backupable = {
   removedCas,
   revocations: {
     list(status) {
-      const { revoked, clientCrls = [] } = issuedIn(status);
-      return [...revoked.flatMap(({ serials }) => serials), ...clientCrls];
+      const { revoked, clientCrls = [], fabricCaRevocations = [] } = issuedIn(status);
+      return [...[...revoked, ...fabricCaRevocations].flatMap(({ serials }) => serials), ...clientCrls];
     },
     merge: (saved, current) => withLaterUserKeys(mergeCaDatabases(saved, current), current),
     async findUnrecorded(plan, status, open) {

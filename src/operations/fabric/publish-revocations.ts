@@ -2,25 +2,28 @@ import { publishRevocations, type RevocationReport, revokedAfter } from "../../a
 import { readClientCrls } from "../../artifacts/fabric/client-cas.js";
 import { clientCa } from "../../config/fabric/schema.js";
 import { renderFindings } from "../../config/findings.js";
+import { messageOf } from "../../runtime/ssh/errors.js";
 import { type Status, statusIn } from "../../state/status.js";
 import { mistakenEntries } from "../../topology/fabric/changes/pki/revocation.js";
 import { organizationsOf } from "../../topology/fabric/changes/pki/rotation.js";
 import { holdersText, writtenRevocations } from "../../topology/fabric/changes/pki/trust.js";
 import { everyOrganization } from "../../topology/fabric/plan/organizations.js";
 import {
+  type FabricCaRevocation,
   type FabricPlan,
   hasFabric,
   type PlannedOrganization,
   type PlanWithFabric,
 } from "../../topology/fabric/plan/types.js";
 import { issuedIn } from "../../topology/fabric/state/pki.js";
-import { cliCommand, type OperationRequest, operation } from "../operation.js";
+import { cliCommand, type ObservedBy, type OperationRequest, operation } from "../operation.js";
 import { refuseStaleComparison } from "../stack/current-state.js";
 import { loadWithLogins } from "../stack/local-settings.js";
 import { readSettings } from "../stack/project.js";
 import type { StackRef } from "../stack/stack-ref.js";
 import { exportDecrypted, exportState } from "../stack/state.js";
-import { joinLines } from "../text/lines.js";
+import { joinLines, onOneLine } from "../text/lines.js";
+import { type ObservedCa, observeCas, recordRevocations, repairCa } from "./fabric-cas.js";
 
 /**
  * With `client CAs`, only the new entries in the CRLs of the deployed client CAs are published, and no edit of the stack
@@ -30,76 +33,121 @@ export type PublishScope = "stack file" | "client CAs";
 
 /** The fields of the `--json` output. */
 export interface PublishReport extends Omit<RevocationReport, "failures"> {
-  /** Each has a channel that may accept a revoked key, or an organisation whose CRL could not be read. */
-  readonly failures: readonly {
-    readonly channel?: string;
-    readonly organization?: string;
-    readonly text: string;
-  }[];
+  /** The new revocations of the deployed Fabric CAs. */
+  readonly revoked: readonly Pick<FabricCaRevocation, "organization" | "identity" | "serials">[];
+  /** Each has a channel that may accept a revoked key, or an organisation whose client CA needs attention. */
+  readonly failures: readonly Failure[];
 }
 
-/** Gives the deployed channels their revocations. It takes no lease and no lock, and writes no state. */
+interface Failure {
+  readonly channel?: string;
+  readonly organization?: string;
+  readonly text: string;
+}
+
+type Report = { -readonly [Key in keyof PublishReport]: PublishReport[Key] };
+
+/**
+ * Gives the deployed channels their revocations. It takes no lease and no lock. Only the revocations of the deployed Fabric
+ * CAs are written to the state, after the channels have them.
+ */
 export const publishOperation = operation("certs publish", {
-  async observe({ observed, context, once }: OperationRequest, scope: PublishScope) {
-    const deployed = context.plan;
-    if (!hasFabric(deployed)) return { revoked: [], mistakes: [], unread: [] };
-    const state = await exportState(observed);
-    const status = statusIn(state);
-    const { plan, unread } = await once("revocations", () =>
-      withRevocations(deployed, status, observed, scope),
-    );
-    const revoked = revokedAfter(plan, status).filter(
-      ({ wasEnforced }) => scope === "stack file" || !wasEnforced,
-    );
-    // A stale state may lack a certificate of a revoked key.
-    if (revoked.length > 0) await refuseStaleComparison(plan, state);
-    return { plan, revoked, unread, mistakes: mistakenEntries(plan, issuedIn(status)) };
-  },
-  refusals: ({ mistakes }) => mistakes.map((finding) => renderFindings([finding])),
-  procedure({ plan, revoked, unread }, { stackRef, observed, accepted }) {
-    const report: { -readonly [Key in keyof PublishReport]: PublishReport[Key] } = {
-      published: [],
-      left: [],
-      failures: unread,
-    };
-    const nothing = [`stack ${stackRef.stack}: nothing to publish`];
-    if (!plan || revoked.length + unread.length === 0) return { report, intent: nothing };
-    const pending = holdersText(revoked.filter(({ wasEnforced }) => !wasEnforced));
-    const run = async () => {
-      const { failures, ...done } = await publishRevocations(
-        plan,
-        statusIn(await exportDecrypted(observed)),
-        { risks: accepted },
-      );
-      Object.assign(report, done, {
-        failures: [...unread, ...failures.map(({ channel, text }) => ({ channel, text }))],
-      });
-    };
-    return {
-      report,
-      intent:
-        revoked.length === 0
-          ? nothing
-          : [
-              `stack ${stackRef.stack}: publish ${pending ? `the revocation of ${pending}, which is permanent` : "the revocations that a channel has lost"}`,
-            ],
-      ...(revoked.length === 0 && { confirm: false as const }),
+  observe: observeRevocations,
+  refusals: (observed) => (observed?.mistakes ?? []).map((finding) => renderFindings([finding])),
+  procedure(found, request) {
+    const { stackRef } = request;
+    const failures = found ? [...found.unread, ...failuresOf(found.cas)] : [];
+    const report: Report = { published: [], left: [], revoked: [], failures };
+    const nothing = { report, intent: [`stack ${stackRef.stack}: nothing to publish`] };
+    if (!found || (!found.hasWork && failures.length === 0)) return nothing;
+    const pending = holdersText(found.revoked.filter(({ wasEnforced }) => !wasEnforced));
+    const common = {
       audit: { identities: pending },
-      lease: { services: [], others: "none" },
-      readsSecrets: revoked.length > 0,
-      phases: revoked.length > 0 ? [{ name: "publish", run }] : [],
-      finish: async () => outcomeOf(report, pending !== "", stackRef),
+      lease: { services: [], others: "none" } as const,
+      finish: async () => outcomeOf(report, found.needsUpdate, stackRef),
+    };
+    if (!found.hasWork) return { ...nothing, ...common, confirm: false, phases: [] };
+    return {
+      ...common,
+      report,
+      intent: [
+        `stack ${stackRef.stack}: publish ${pending ? `the revocation of ${pending}, which is permanent` : "the revocations that a channel or a CA has lost"}`,
+        ...found.cas.flatMap(({ added }) => added.map(revocationText)),
+      ],
+      readsSecrets: true,
+      phases: [{ name: "publish", run: async () => Object.assign(report, await publish(found, request)) }],
     };
   },
 });
 
-function outcomeOf({ published, left, failures }: PublishReport, isPending: boolean, stackRef: StackRef) {
+async function observeRevocations({ observed, context, once }: OperationRequest, scope: PublishScope) {
+  const deployed = context.plan;
+  if (!hasFabric(deployed)) return undefined;
+  const state = await exportState(observed);
+  const status = statusIn(state);
+  const [{ plan, unread }, cas] = await once("revocations", () =>
+    Promise.all([withRevocations(deployed, status, observed, scope), observeCas(deployed, observed)]),
+  );
+  const issued = issuedIn(status);
+  const ofFabricCas = [...(issued.fabricCaRevocations ?? []), ...cas.flatMap(({ added }) => added)];
+  const all = revokedAfter(withAdded(plan, cas), status);
+  const serials = new Set(ofFabricCas.flatMap((one) => one.serials));
+  // Monitoring does not compare those of a Fabric CA with the channels, so each run does.
+  const revoked = all.filter(
+    ({ serial, wasEnforced }) => scope === "stack file" || !wasEnforced || serials.has(serial),
+  );
+  const hasWork = revoked.length > 0 || cas.some(({ added, needsRepair }) => added.length > 0 || needsRepair);
+  // A stale state may lack a certificate of a revoked key.
+  if (hasWork) await refuseStaleComparison(plan, state);
+  const needsUpdate = revoked.some(({ serial, wasEnforced }) => !wasEnforced && !serials.has(serial));
+  return { plan, cas, revoked, unread, hasWork, needsUpdate, mistakes: mistakenEntries(plan, issued) };
+}
+
+async function publish(
+  { plan, unread, ...found }: NonNullable<ObservedBy<typeof observeRevocations>>,
+  { stackRef, observed, accepted }: OperationRequest,
+): Promise<PublishReport> {
+  const cas = await Promise.all(found.cas.map((ca) => repairCa(ca, stackRef)));
+  const status = statusIn(await exportDecrypted(observed));
+  const done = await publishRevocations(withAdded(plan, cas), status, { risks: accepted });
+  const failures: Failure[] = [
+    ...unread,
+    ...failuresOf(cas),
+    ...done.failures.map(({ channel, text }) => ({ channel, text })),
+  ];
+  const added = cas.flatMap((ca) => ca.added);
+  const earlier = (issuedIn(status).fabricCaRevocations ?? []).filter(({ isPending }) => isPending);
+  const entries =
+    done.failures.length > 0 ? added : [...earlier, ...added].map(({ isPending: _, ...entry }) => entry);
+  if (entries.length > 0)
+    await recordRevocations(stackRef, entries).catch((error: unknown) =>
+      failures.push({
+        text: `a restored Fabric CA would lack the new revocations, because they are not recorded: ${messageOf(error)}`,
+      }),
+    );
+  const revoked = added.map(({ organization, identity, serials }) => ({ organization, identity, serials }));
+  return { ...done, revoked, failures };
+}
+
+function withAdded(plan: PlanWithFabric, cas: readonly ObservedCa[]): PlanWithFabric {
+  const fabric = { ...plan.networks.fabric, fabricCaRevocations: cas.flatMap(({ added }) => added) };
+  return { ...plan, networks: { ...plan.networks, fabric } };
+}
+
+const failuresOf = (cas: readonly ObservedCa[]): Failure[] =>
+  cas.flatMap(({ spec: { organization }, failure: text }) => (text ? { organization, text } : []));
+
+const revocationText = ({ identity, organization, serials }: FabricCaRevocation) =>
+  `  ${onOneLine(identity)} of ${organization}: ${serials.length === 1 ? "1 certificate" : `${serials.length} certificates`}`;
+
+function outcomeOf({ published, left, failures }: PublishReport, needsUpdate: boolean, stackRef: StackRef) {
   const update = `pulumi up --stack ${stackRef.stack}`;
   const isComplete = left.length + failures.length === 0;
-  const next =
-    failures.length > 0
-      ? `Next: ${cliCommand(stackRef, "status")}, and then this command again`
-      : isPending &&
+  const next = failures.some(({ channel }) => channel)
+    ? `Next: ${cliCommand(stackRef, "status")}, and then this command again`
+    : failures.length > 0
+      ? "Then run this command again"
+      : needsUpdate &&
         `Next: commit the stack file, and run ${update}, which records the revocation and issues the next keys`;
   return {
     text: joinLines(
@@ -129,7 +177,7 @@ async function withRevocations(
   const { loaded, directory } = loadWithLogins(stackRef, raw);
   const local = loaded.settings?.fabric;
   const written = scope === "stack file" ? raw : status.settings?.written;
-  const unread: PublishReport["failures"][number][] = [];
+  const unread: Failure[] = [];
   const amend = async (organization: PlannedOrganization): Promise<PlannedOrganization> => {
     const { signer: deployedSigner, ...rest } = organization;
     const { name, clientCas } = organization;

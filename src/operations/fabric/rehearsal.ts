@@ -1,4 +1,4 @@
-/** Checks the isolated copies of orderers and peers that `backup rehearse` starts. */
+/** Checks the isolated copies of the nodes that `backup rehearse` starts. */
 
 import { ledgerVolumes } from "../../actions/fabric/ledger/ledger-volumes.js";
 import { readNodes } from "../../actions/fabric/ledger/stored-nodes.js";
@@ -44,6 +44,7 @@ export function fabricRehearsal(stackRef: StackRef, context: Context): Rehearsal
   const withoutLedger: Readonly<Record<string, Rehearsal["check"]>> = {
     kafka: (node) => kafka.checkBroker(node),
     zookeeper: (node) => kafka.checkZooKeeper(node),
+    "fabric-ca": checkFabricCa,
   };
   return {
     covers: ({ role }) => ["orderer", "peer", ...Object.keys(withoutLedger)].includes(role),
@@ -105,6 +106,16 @@ export function fabricRehearsal(stackRef: StackRef, context: Context): Rehearsal
       return { problems, unchecked };
     },
   };
+}
+
+/** The server also listens if it cannot open its database. Only its log says so. */
+async function checkFabricCa(node: RehearsedNode): Promise<string[]> {
+  const failure = await startCopy(node, async () =>
+    (await node.service.searchLog("Listening on https")) === "" ? "is starting" : undefined,
+  );
+  if (failure !== undefined) return [failure];
+  const error = await node.service.searchLog("Error occurred initializing database");
+  return error === "" ? [] : [error.trim()];
 }
 
 /** Returns the Kafka offset in the last block of each channel. Empty for other consensus types. @throws Error */

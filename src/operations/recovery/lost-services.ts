@@ -5,7 +5,7 @@ import { acceptVariable } from "../../actions/risks.js";
 import { entryOf } from "../../state/journal.js";
 import type { Status } from "../../state/status.js";
 import { quorumRulesOf } from "../../topology/networks.js";
-import { backupMethodOf, quorumOfService, savedServices } from "../../topology/plan/backup.js";
+import { backupMethodOf, dataOwnerOf, quorumOfService, savedServices } from "../../topology/plan/backup.js";
 import { pendingServers } from "../../topology/plan/machines.js";
 import { type Plan, workloadName } from "../../topology/plan/model/plan.js";
 import type { PlannedService } from "../../topology/plan/model/service.js";
@@ -47,7 +47,7 @@ export function lostServices(plan: Plan, status: Status): LostServices {
         ...unreplicated(plan, name, members),
         needsNetworkRestore: !quorumRulesOf(kind).refillsExternally,
       })),
-      ...[...groupedBy(standalone, ({ name, owner = name }) => owner)].map(([owner, services]) =>
+      ...[...groupedBy(standalone, dataOwnerOf)].map(([owner, services]) =>
         unreplicated(plan, owner, services),
       ),
     ],

@@ -4,6 +4,7 @@ import type { PlanWithFabric } from "../../topology/fabric/plan/types.js";
 import type { DeploymentTarget } from "../deployment-target.js";
 import type { Material } from "../service/material.js";
 import type { FabricRecords } from "./records.js";
+import type { Revocations } from "./revocations.js";
 
 /** What all parts of a Fabric network are deployed with. */
 export interface FabricDeployment {
@@ -14,6 +15,7 @@ export interface FabricDeployment {
   /** The keys, certificates and passwords that the services' files refer to. */
   readonly material: Material;
   readonly records: FabricRecords;
+  readonly revocations: Revocations;
 }
 
 /** The parent of a part, and the gates that must pass before it starts. */

@@ -1,6 +1,7 @@
 import type * as pulumi from "@pulumi/pulumi";
 import type { TlsClient } from "../../actions/tls-over.js";
 import type { PrivateKey } from "../../protocols/fabric/pki/private-key.js";
+import type { CaLogin } from "../../topology/fabric/plan/fabric-ca.js";
 import type { PlannedOrganization } from "../../topology/fabric/plan/types.js";
 import type { PublicBundle } from "./public-bundle.js";
 
@@ -33,6 +34,8 @@ export interface OrganizationPki extends PublicBundle {
   readonly expiry: ReadonlyMap<string, pulumi.Output<string>>;
   /** The client certificate for the admin port of the organisation's orderers, if they have that port. Secret. */
   readonly ordererAdmin?: pulumi.Output<TlsClient>;
+  /** The registrar of its Fabric CA, if it has one. Secret. */
+  readonly registrar?: pulumi.Output<CaLogin>;
 }
 
 /** Returns the signing identity of an organisation's admin. */

@@ -134,6 +134,7 @@ function operationsOutput(
       peers: peerServices(plan, organization).map(fabricNode),
       identities: userIdentities(pki),
       requested: pki.requested,
+      ...(pki.registrar && { fabricCa: { name: organization.fabricCa?.service, registrar: pki.registrar } }),
     })),
     channels: plan.networks.fabric.channels.map(
       ({ name, organizations: own, peers, invitation, chaincodes }) => ({

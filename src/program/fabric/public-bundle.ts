@@ -16,7 +16,9 @@ export interface PublicBundle {
     | undefined;
   /** Certificate revocation lists of its identity CA, PEM. Absent when nothing is revoked. */
   readonly crls?: pulumi.Input<readonly string[]> | undefined;
-  readonly clientCas?: ClientCas | undefined;
+  readonly clientCas?:
+    | (Omit<ClientCas, "roots"> & { readonly roots: readonly pulumi.Input<string>[] })
+    | undefined;
 }
 
 /** Converts a bundle to the format of action specs. */

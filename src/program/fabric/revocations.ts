@@ -17,6 +17,7 @@ import type { CaDatabase } from "../../topology/fabric/changes/pki/issued.js";
 import { type Publication, signingRevocations } from "../../topology/fabric/changes/pki/publication.js";
 import { ordererQuorum } from "../../topology/fabric/plan/ordering/orderer.js";
 import { hasFabric, type PlanWithFabric } from "../../topology/fabric/plan/types.js";
+import { issuedIn } from "../../topology/fabric/state/pki.js";
 import { storedAdmins } from "../../topology/fabric/state/signing-keys.js";
 import { ActionResource, requireCurrentState, runCheck, runInHook } from "../action.js";
 import type { DeploymentTarget } from "../deployment-target.js";
@@ -118,6 +119,19 @@ export class Revocations {
       return healthGate;
     });
     return pulumi.output(published);
+  }
+
+  /**
+   * Returns the hooks that give a new channel, or one that has admitted an organisation, the revocations of the Fabric CAs.
+   * The channel's desired configuration lacks them.
+   */
+  afterConfiguration(channel: string, genesisHash: pulumi.Output<string>): pulumi.ResourceHook[] {
+    if (!issuedIn(this.#update.previous).fabricCaRevocations) return [];
+    const publish = async () => {
+      const created = { [channel]: await resolvedValue(genesisHash) };
+      await logPublication(await this.#publish({ channels: [channel], created, isUrgent: true }));
+    };
+    return [new pulumi.ResourceHook(`${channel}-fabric-ca-revocations`, publish)];
   }
 
   async #requirePublished(): Promise<void> {

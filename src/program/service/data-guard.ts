@@ -1,6 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
-import { asHost } from "../../runtime/pod.js";
+import { isPod } from "../../runtime/pod.js";
 import type { Status } from "../../state/status.js";
+import { dataOwnerOf } from "../../topology/plan/backup.js";
 import type { PlannedService } from "../../topology/plan/model/service.js";
 import { runCheck } from "../action.js";
 import type { PreparedServer, ServiceOptions } from "../deployment-target.js";
@@ -30,15 +31,15 @@ export function guardedData(
  */
 export function dataGuard(
   name: string,
-  { forActions }: PreparedServer,
+  { forActions: server }: PreparedServer,
   services: readonly PlannedService[],
   { network, previous }: { readonly network: NetworkIdentity; readonly previous: Status },
 ): Pick<ServiceOptions, "hooks" | "volumeHooks"> {
   const data = guardedData(services, network);
-  if (!data) return {};
-  const server = asHost(forActions);
+  // A pod's init container checks its volumes.
+  if (!data || isPod(server)) return {};
   const owners = Object.fromEntries(
-    services.flatMap(({ name, owner = name, volumes }) => volumes.map((volume) => [volume.name, owner])),
+    services.flatMap((service) => service.volumes.map(({ name }) => [name, dataOwnerOf(service)])),
   );
   const used = { ...data, volumes: data.volumes.filter((volume) => previous.usedVolumes.has(volume)) };
   const check = () => runCheck({ action: "data-loss-check", spec: { server, data, owners } });

@@ -8,17 +8,18 @@ import type { GuardedData } from "./data-guard.js";
 
 /**
  * Creates the readiness gate of a service outside any quorum. It runs again when the container is replaced.
+ * @param opts `suffix` ends the resource's name
  * @param data the service's data volumes, if any. Once the service is ready, a marker records that they contain data.
  */
 export function serviceReady(
   { name, container: physical, ready = [] }: PlannedService,
   server: PreparedServer,
   container: Workload,
-  opts: pulumi.CustomResourceOptions,
+  { suffix = "ready", ...opts }: pulumi.CustomResourceOptions & { readonly suffix?: string },
   data?: GuardedData,
 ): ActionResource {
   return new ActionResource(
-    `${name}-ready`,
+    `${name}-${suffix}`,
     {
       action: "gate:Service",
       spec: {

@@ -47,7 +47,7 @@ import { approvedBuilds, replacedInPlace, uncheckedBuilds } from "./plan/chainco
 import { material } from "./plan/material.js";
 import { clustersOf } from "./plan/ordering/clusters.js";
 import { exporterClient } from "./plan/ordering/kafka/messaging.js";
-import { everyOrderer, everyOrganization, monitorUser } from "./plan/organizations.js";
+import { everyOrderer, everyOrganization, monitorUser, writtenServices } from "./plan/organizations.js";
 import { movedTo, placementsOf, withNodes } from "./plan/placements.js";
 import { fabricPlanner } from "./plan/plan.js";
 import { fabricRoles } from "./plan/roles.js";
@@ -181,7 +181,7 @@ export const fabricNetworkType: NetworkType = {
     return fabric && fabricPlanner({ ...context, fabric });
   },
   roles: fabricRoles,
-  phases: ["zookeeper", "kafka", "orderer", "couchdb", "peer", "chaincode"],
+  phases: ["zookeeper", "kafka", "orderer", "couchdb", "peer", "chaincode", "fabric-ca"],
   quorums: [zookeeperRules, brokerRules, ordererRules, raftRules, bftRules, peerRules],
   exitReasons: [...couchdbReasons, ...chaincodeReasons],
   history: fabricHistory,
@@ -211,6 +211,7 @@ function imagesOf(fabric: FabricSettings): RequiredImage[] {
     })),
     { name: "fabric-orderer", used: everyOrderer(fabric).length > 0 },
     { name: "fabric-peer", used: peers.length > 0 },
+    { name: "fabric-ca", used: Object.values(organizations).some(({ fabricCa }) => fabricCa) },
     { name: "couchdb", used: peers.some(({ stateDatabase }) => stateDatabase === "couchdb") },
   ];
   return [
@@ -231,13 +232,13 @@ function nameSpaces(fabric: FabricSettings): Named[][] {
       path: ["fabric", base, own, ...(base === "ordering" ? ["name"] : [])],
     })),
     named(["fabric", "channels"], fabric.channels),
-    ...organizations.flatMap(({ nodes, users, path, signer }) => [
-      nodes.map((node) => ({ name: node.name, path: ["fabric", ...node.path] })),
-      [
-        { name: "Admin", path: [] },
-        ...(signer ? [{ name: monitorUser, path: [] }] : []),
-        ...users.map((user, index) => ({ name: user, path: ["fabric", ...path, "users", index] })),
-      ],
+    ...organizations.map((one) =>
+      writtenServices(one).map(({ name, path }) => ({ name, path: ["fabric", ...path] })),
+    ),
+    ...organizations.map(({ users, path, signer }) => [
+      { name: "Admin", path: [] },
+      ...(signer ? [{ name: monitorUser, path: [] }] : []),
+      ...users.map((user, index) => ({ name: user, path: ["fabric", ...path, "users", index] })),
     ]),
   ];
 }

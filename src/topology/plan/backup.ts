@@ -30,6 +30,10 @@ export function backupMethodOf(
   return (quorum && quorumRulesOf(quorum.kind).backup) ?? traitsOf(service.role).backup;
 }
 
+/** Returns the name under which the data of a service outside a quorum is lost, restored or given up. */
+export const dataOwnerOf = ({ name, role, owner = name }: PlannedService) =>
+  traitsOf(role).backup === "each member" ? name : owner;
+
 /** Returns the services whose volumes a restore fills. */
 export function savedServices(plan: Pick<Plan, "quorums" | "services">): PlannedService[] {
   return plan.services.filter(

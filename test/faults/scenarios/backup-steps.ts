@@ -52,7 +52,7 @@ async function prepareNodes(testEnv: TestEnvironment): Promise<void> {
 }
 
 /** Returns what identifies the stack's containers or pods, by name. */
-async function running(testEnv: TestEnvironment): Promise<Record<string, unknown>> {
+export async function running(testEnv: TestEnvironment): Promise<Record<string, unknown>> {
   if (!testEnv.onCluster) return testEnv.containers();
   const pods = await kubectlInNamespace("get pods --selector=consortium.stack --output=json");
   const { items } = JSON.parse(pods) as V1PodList;

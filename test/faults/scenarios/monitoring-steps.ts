@@ -130,7 +130,7 @@ async function enable(stage: Stage, server: string, { url, config }: AlertReceiv
 }
 
 /** Queries the stack's Prometheus. @returns the values of the resulting series */
-function queryPrometheus(testEnv: TestEnvironment, query: string): Promise<number[]> {
+export function queryPrometheus(testEnv: TestEnvironment, query: string): Promise<number[]> {
   return testEnv.withContext(async ({ plan, runtime }) => {
     const service = plan.services.find(({ role }) => role === "prometheus");
     const [port] = service?.ports ?? [];

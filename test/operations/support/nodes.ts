@@ -17,6 +17,8 @@ interface FakeNode {
   heights: Record<string, number>;
   /** Whether it fails its probes although it runs. */
   isBroken: boolean;
+  /** What each command in its container prints. */
+  stdout?: string;
   isUnreachable?: true;
   /** Whether its process exits as soon as it is started. */
   crashes?: true;
@@ -89,7 +91,7 @@ export class FakeNodes {
       remove: async () => effects.record(`remove ${name}`),
       dial: async () => new PassThrough(node.hasHungChaincode ? { transform() {} } : {}),
       dialExternal: () => Promise.reject(new Error("no route to host")),
-      run: async () => ({ code: 0, stdout: "", stderr: "" }),
+      run: async () => ({ code: 0, stdout: node.stdout ?? "", stderr: "" }),
       auxiliaryContainers: async () => [],
       failedCheck: async () => undefined,
       lastLines: async () => "",

@@ -32,8 +32,11 @@ export interface MissingCrlsSpec extends Omit<PublishCrlsSpec, "managed" | "seri
 }
 
 export interface MissingCrlsSecrets extends ConfigureChannelSecrets {
-  /** Returns an organisation's CAs with their CRLs. It is called only if a channel lacks them, because it may need a signer. */
-  crlsOf(mspId: string): Promise<PublicOrganization>;
+  /**
+   * Returns an organisation's CAs with CRLs for these certificates. It is called only if a channel lacks them, because it
+   * may need a signer.
+   */
+  crlsOf(mspId: string, accepted: readonly RevokedCertificate[]): Promise<PublicOrganization>;
 }
 
 export interface AllChannelsSpec extends MissingCrlsSpec {
@@ -146,7 +149,9 @@ async function revoke(
     const { config, root } = configOf(await orderers.configBlock());
     const accepted = notInForce(revoked, root);
     if (accepted.length === 0) return;
-    const lacking = await Promise.all([...new Set(accepted.map(({ mspId }) => mspId))].map(crlsOf));
+    const lacking = await Promise.all(
+      [...Map.groupBy(accepted, ({ mspId }) => mspId)].map(([mspId, own]) => crlsOf(mspId, own)),
+    );
     const to = withCrls(root, lacking);
     if (!to) throw new Error("it trusts an earlier CA, for which the stack can sign no CRL");
     await record.published(accepted);

@@ -1,6 +1,5 @@
 import { AsnConvert } from "@peculiar/asn1-schema";
 import * as x509 from "@peculiar/asn1-x509";
-import type { Revocation } from "../../../config/fabric/certificates.js";
 import type { Unsigned } from "../../formats/unsigned.js";
 import { authorityKeyId, contentOf, ecdsaWithSha256, extension } from "./certificate.js";
 
@@ -10,7 +9,10 @@ import { authorityKeyId, contentOf, ecdsaWithSha256, extension } from "./certifi
  * @param revoked at least one entry
  * @throws Error when the CA's certificate has no Subject Key Identifier
  */
-export function crlOf(ca: string, revoked: readonly Revocation[]): Unsigned<string> {
+export function crlOf(
+  ca: string,
+  revoked: readonly { readonly serials: readonly string[]; readonly date: string }[],
+): Unsigned<string> {
   const issuer = contentOf(ca);
   const revokedCertificates = revoked.flatMap(({ serials, date }) =>
     serials.map(

@@ -7,7 +7,7 @@ import type { NetworkPart } from "../../network-type.js";
 import type { PlannedService } from "../../plan/model/service.js";
 import { nodeName, sortedEntries } from "../../plan/names.js";
 import type { FabricContext } from "./context.js";
-import { everyOrganization, type WrittenNode } from "./organizations.js";
+import { everyOrganization, type WrittenNode, writtenServices } from "./organizations.js";
 import { placementsOf } from "./placements.js";
 import type { Endpoint, FabricPlan, ForeignNodes, Partner } from "./types.js";
 
@@ -108,14 +108,14 @@ export function externalEndpointOf(
 /** Returns the external endpoints and additional certificate names of these nodes. */
 export function planExternal(
   context: FabricContext,
-  nodes: readonly { readonly name: string; readonly grpcPort: number }[],
+  nodes: readonly Pick<PlannedService, "name" | "ports">[],
 ): Pick<FabricPlan, "external" | "sans"> {
   const external: Record<string, Endpoint> = {};
   const sans: Record<string, string[]> = {};
-  for (const { domain, nodes: written } of everyOrganization(context.fabric))
-    for (const node of written) {
-      const name = nodeName(node.name, domain);
-      const port = nodes.find((one) => one.name === name)?.grpcPort;
+  for (const organization of everyOrganization(context.fabric))
+    for (const node of writtenServices(organization)) {
+      const name = nodeName(node.name, organization.domain);
+      const port = nodes.find((one) => one.name === name)?.ports[0]?.port;
       const endpoint = port === undefined ? undefined : externalEndpointOf(context, node, port);
       if (endpoint) external[name] = endpoint;
       const names = [...(node.externalEndpoint ? [node.externalEndpoint.host] : []), ...(node.sans ?? [])];

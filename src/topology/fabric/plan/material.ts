@@ -19,6 +19,11 @@ export const material = {
   tlsCa: (organization: string) => `${organization}/tlsca`,
   /** Certificates of the CAs whose clients may use the admin port of an organisation's orderers. */
   adminCa: (organization: string) => `${organization}/adminca`,
+  /** Certificate and key of the CA in an organisation's Fabric CA server. */
+  clientCa: (organization: string) => `${organization}/clientca`,
+  clientCaKey: (organization: string) => `${organization}/clientca-key`,
+  /** That server's first identities, with their passwords. */
+  registry: (organization: string) => `${organization}/registry`,
   /** Signed requests for the configurations of an organisation's channels, as JSON. Only with monitoring. */
   trustRequests: (organization: string) => `${organization}/trust-requests`,
   /** Enrollment certificate of an identity, e.g. `peer0.org1.example.com` or `Admin@org1.example.com`. */

@@ -22,6 +22,11 @@ export interface WrittenNode extends Pick<Override["settings"], "env"> {
   readonly path: Path;
 }
 
+/** An organisation's Fabric CA as written in the stack. */
+export interface WrittenFabricCa extends Omit<WrittenNode, "role" | "logLevel"> {
+  readonly role: "fabric-ca";
+}
+
 /** An organisation as written in the stack: one with peers, with orderers, or with both. */
 export interface WrittenOrganization {
   readonly name: string;
@@ -34,7 +39,15 @@ export interface WrittenOrganization {
   /** Client identities besides Admin. */
   readonly users: readonly string[];
   readonly signer?: SignerSettings | undefined;
+  readonly fabricCa?: WrittenFabricCa | undefined;
 }
+
+/** The name of an organisation's Fabric CA without its domain. */
+export const fabricCaName = "fabric-ca";
+
+/** Returns an organisation's nodes, and its Fabric CA if it has one. */
+export const writtenServices = ({ nodes, fabricCa }: WrittenOrganization) =>
+  fabricCa ? [...nodes, fabricCa] : nodes;
 
 /** The client identity with which the stack reads for an organisation that has a signer. Its key is in the state. */
 export const monitorUser = "Monitor";
@@ -67,6 +80,12 @@ export function everyOrganization({ ordering, organizations }: FabricSettings): 
         ],
         users: settings.users.map((user) => user.name),
         signer: settings.signer,
+        fabricCa: settings.fabricCa && {
+          ...settings.fabricCa,
+          role: "fabric-ca",
+          name: fabricCaName,
+          path: [...path, "fabricCa"],
+        },
       };
     }),
   ];

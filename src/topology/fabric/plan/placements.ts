@@ -2,12 +2,12 @@ import type { FabricSettings } from "../../../config/fabric/schema.js";
 import type { Path } from "../../../config/findings.js";
 import { nodeName } from "../../plan/names.js";
 import { clustersOf } from "./ordering/clusters.js";
-import { everyOrganization } from "./organizations.js";
+import { everyOrganization, fabricCaName, writtenServices } from "./organizations.js";
 import type { MessagingCluster } from "./types.js";
 
 /** A service that the user assigned to a server, and its path in the configuration. */
 export interface ServiceOnServer {
-  readonly role: MessagingCluster | "orderer" | "peer";
+  readonly role: MessagingCluster | "orderer" | "peer" | "fabric-ca";
   readonly name: string;
   readonly server: string;
   /** The explicitly configured port, if any. */
@@ -28,8 +28,10 @@ export function placementsOf(fabric: FabricSettings): ServiceOnServer[] {
         path: ["fabric", "ordering", role, name],
       })),
     ),
-    ...everyOrganization(fabric).flatMap(({ nodes }) =>
-      nodes.map(({ path, ...node }): ServiceOnServer => ({ ...node, path: ["fabric", ...path] })),
+    ...everyOrganization(fabric).flatMap((organization) =>
+      writtenServices(organization).map(
+        ({ path, ...node }): ServiceOnServer => ({ ...node, path: ["fabric", ...path] }),
+      ),
     ),
   ];
 }
@@ -53,7 +55,12 @@ export function withNodes(fabric: FabricSettings, edit: NodesEdit): FabricSettin
     organizations: Object.fromEntries(
       Object.entries(organizations).map(([name, one]) => [
         name,
-        { ...one, peers: edit(one.peers, one.domain), orderers: edit(one.orderers, one.domain) },
+        {
+          ...one,
+          peers: edit(one.peers, one.domain),
+          orderers: edit(one.orderers, one.domain),
+          ...(one.fabricCa && { fabricCa: edit({ [fabricCaName]: one.fabricCa }, one.domain)[fabricCaName] }),
+        },
       ]),
     ),
   };

@@ -15,11 +15,12 @@ import { chaincodeBridges, planChaincodeServices, planChannels } from "./chainco
 import type { FabricContext } from "./context.js";
 import { planCouchDB } from "./couchdb.js";
 import { foreignHosts, hostsFileEntries, planExternal } from "./endpoints.js";
+import { planFabricCa } from "./fabric-ca.js";
 import { clustersOf } from "./ordering/clusters.js";
 import type { Consensus } from "./ordering/consensus.js";
 import { planConsensus } from "./ordering/kinds.js";
 import { type OrdererMember, ordererEndpoints, ordererQuorum, planOrderers } from "./ordering/orderer.js";
-import { everyOrganization, monitorUser } from "./organizations.js";
+import { everyOrganization, monitorUser, writtenServices } from "./organizations.js";
 import { planPartners } from "./partners.js";
 import { type PeerMember, placePeers, planPeer } from "./peer.js";
 import { withAwaited, withPaused } from "./peer-start.js";
@@ -33,9 +34,11 @@ function planOrganizations(
   orderers: readonly OrdererMember[],
   peers: readonly PeerOnServer[],
 ): PlannedOrganization[] {
-  return everyOrganization(context.fabric).map(({ name, mspId, domain, users, signer }) => {
+  return everyOrganization(context.fabric).map(({ name, mspId, domain, users, signer, fabricCa }) => {
     const own = peers.filter((peer) => peer.organization === name);
-    const clientCas = new Map(Object.entries(context.packages.clientCas ?? {})).get(name);
+    const clientCas =
+      new Map(Object.entries(context.packages.clientCas ?? {})).get(name) ??
+      (fabricCa && { roots: [], intermediates: [], crls: [] });
     const caServers = new Map(Object.entries(context.packages.caServers ?? {})).get(name);
     const given = Object.entries(context.packages.intermediateCas ?? {}).filter(
       ([ca]) => domainOf(ca) === domain,
@@ -52,6 +55,7 @@ function planOrganizations(
       ...enrollmentsOf(context, name),
       ...(clientCas ? { clientCas } : {}),
       ...(caServers ? { caServers } : {}),
+      ...(fabricCa && { fabricCa: { service: nodeName(fabricCa.name, domain) } }),
       ...(given.length > 0 ? { intermediateCas: Object.fromEntries(given) } : {}),
     };
   });
@@ -107,6 +111,8 @@ function planFabric(context: FabricContext, consensus: Consensus): NetworkPart {
     !fabric.ordering.endpoints &&
     context.packages.fabric?.form === "addresses";
   const chaincodes = planChaincodeServices(context, channels, peers);
+  const certificates = lifetimeOf(fabric);
+  const cas = everyOrganization(fabric).flatMap((one) => planFabricCa(context, one, certificates) ?? []);
   const all = planOrganizations(context, orderers, placed);
   const organizations = all.filter(({ name }) => Object.hasOwn(fabric.organizations, name));
 
@@ -131,7 +137,7 @@ function planFabric(context: FabricContext, consensus: Consensus): NetworkPart {
   ];
 
   const part = {
-    services: [...consensus.services, ...orderers, ...couchdbs.values(), ...peers, ...chaincodes],
+    services: [...consensus.services, ...orderers, ...couchdbs.values(), ...peers, ...chaincodes, ...cas],
     quorums,
     entries: entriesOf(fabric, channels),
     bridges: chaincodeBridges(context, chaincodes),
@@ -155,8 +161,8 @@ function planFabric(context: FabricContext, consensus: Consensus): NetworkPart {
         ...(Object.keys(hostAliases).length > 0 && { hostAliases }),
         ...(context.fabric.trustedBlocks && { trustedBlocks: context.fabric.trustedBlocks }),
         channels,
-        ...planExternal(context, [...orderers, ...peers]),
-        certificates: lifetimeOf(fabric),
+        ...planExternal(context, [...orderers, ...peers, ...cas]),
+        certificates,
         revoked: fabric.revoked,
         ...(Object.keys(fabric.caRotations).length > 0 ? { caRotations: fabric.caRotations } : {}),
       },
@@ -205,8 +211,8 @@ function entriesOf(
   const members = clustersOf(fabric.ordering).flatMap(([role, byName]) =>
     Object.keys(byName).map((name) => ({ name, path: ["ordering", role, name] })),
   );
-  const nodes = everyOrganization(fabric).flatMap(({ domain, nodes: own }) =>
-    own.map(({ name, path }) => ({ name: nodeName(name, domain), path })),
+  const nodes = everyOrganization(fabric).flatMap((one) =>
+    writtenServices(one).map(({ name, path }) => ({ name: nodeName(name, one.domain), path })),
   );
   const chaincodes = channels
     .flatMap((channel) => channel.chaincodes)

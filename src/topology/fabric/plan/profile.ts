@@ -1,4 +1,5 @@
 import type { PrivateKey } from "../../../protocols/fabric/pki/private-key.js";
+import { certificatesIn } from "../../../protocols/formats/certificate-summary.js";
 import type { PlannedService } from "../../plan/model/service.js";
 import { parseEndpoint } from "./endpoints.js";
 import { foreignMembers } from "./partners.js";
@@ -44,13 +45,12 @@ export interface ConnectionProfile {
   readonly orderers: Readonly<Record<string, ProfileNode>>;
   readonly peers: Readonly<Record<string, ProfileNode>>;
   readonly channels: Readonly<Record<string, ProfileChannel>>;
-  /** Absent if no client CA has a `url`. */
+  /** Absent if the organisation has no Fabric CA, and no client CA has a `url`. */
   readonly certificateAuthorities?: Readonly<Record<string, ProfileCa>>;
 }
 
 /** As in fabric-samples, test-network/organizations/ccp-template.json, which turns `verify` off. */
-interface ProfileCa {
-  readonly url: string;
+interface ProfileCa extends Pick<ProfileNode, "url" | "insideUrl"> {
   readonly caName?: string;
   readonly tlsCACerts: { readonly pem: readonly string[] };
   readonly httpOptions: { readonly verify: true };
@@ -120,7 +120,16 @@ export function connectionProfile(
         }),
       ),
     );
-  const cas = organization.caServers?.map(({ name, tlsCas, ...server }): [string, ProfileCa] => [
+  const deployed = plan.services
+    .filter(({ name }) => name === organization.fabricCa?.service)
+    .map(({ name, ports: [api] }) => ({
+      name,
+      url: `https://${api?.address}:${api?.port}`,
+      caName: name,
+      tlsCas: certificatesIn(tlsCas.peers[organization.name] ?? ""),
+    }));
+  const servers = [...deployed, ...(organization.caServers ?? [])];
+  const cas = servers.map(({ name, tlsCas, ...server }): [string, ProfileCa] => [
     name,
     { ...server, tlsCACerts: { pem: tlsCas }, httpOptions: { verify: true } },
   ]);
@@ -141,10 +150,10 @@ export function connectionProfile(
       [organization.name]: {
         mspid: organization.mspId,
         peers: organization.peers,
-        certificateAuthorities: cas?.map(([name]) => name) ?? [],
+        certificateAuthorities: cas.map(([name]) => name),
       },
     },
-    ...(cas && { certificateAuthorities: Object.fromEntries(cas) }),
+    ...(cas.length > 0 && { certificateAuthorities: Object.fromEntries(cas) }),
     orderers: { ...nodes(orderers, tlsCas.orderers), ...foreignNodes("orderers") },
     peers: Object.assign({}, ...[organization, ...others].map(peersOf), foreignNodes("peers")),
     channels: Object.fromEntries(
@@ -176,14 +185,32 @@ export function withExternalEndpoints(
   profile: ConnectionProfile,
   outside: Readonly<Record<string, string>>,
 ): ConnectionProfile {
-  const moved = (all: ConnectionProfile["peers"]) =>
+  return withUrls(profile, (name, { url }) =>
+    outside[name] ? { url: url.replace(/\/\/.*/, `//${outside[name]}`), insideUrl: url } : { url },
+  );
+}
+
+type Urls = Pick<ProfileNode, "url" | "insideUrl">;
+
+/** Replaces the URLs of a profile's orderers, peers and CAs. */
+export function withUrls(
+  profile: ConnectionProfile,
+  urlsOf: (name: string, urls: Urls) => Urls,
+): ConnectionProfile {
+  const changed = <Entry extends Urls>(all: Readonly<Record<string, Entry>>) =>
     Object.fromEntries(
-      Object.entries(all).map(([name, node]) => [
-        name,
-        outside[name] ? { ...node, url: `grpcs://${outside[name]}`, insideUrl: node.url } : node,
-      ]),
+      Object.entries(all).map(([name, entry]) => {
+        const { insideUrl: _, ...rest } = entry;
+        return [name, { ...rest, ...urlsOf(name, entry) }];
+      }),
     );
-  return { ...profile, orderers: moved(profile.orderers), peers: moved(profile.peers) };
+  const { orderers, peers, certificateAuthorities } = profile;
+  return {
+    ...profile,
+    orderers: changed(orderers),
+    peers: changed(peers),
+    ...(certificateAuthorities && { certificateAuthorities: changed(certificateAuthorities) }),
+  };
 }
 
 /** Certificate and key of an identity, PEM. */

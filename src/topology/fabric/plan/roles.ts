@@ -1,5 +1,5 @@
 import type { RoleTraits } from "../../plan/model/role-traits.js";
-import { couchdbEnv, javaServerEnv, ordererEnv, peerEnv } from "../rules/reserved-env.js";
+import { couchdbEnv, fabricCaEnv, javaServerEnv, ordererEnv, peerEnv } from "../rules/reserved-env.js";
 
 /** The default ports of each role, main port first. They apply unless another service on the server uses them. */
 export const rolePorts = {
@@ -8,7 +8,11 @@ export const rolePorts = {
   orderer: { grpc: 7050, admin: 7053, operations: 8443 },
   couchdb: { http: 5984 },
   peer: { grpc: 7051, chaincode: 7052, operations: 9443 },
+  "fabric-ca": { api: 7054, operations: 9444 },
 } as const;
+
+/** The mount path of Fabric CA's volume, and the file in it that exists once its database has the revocations. */
+export const fabricCaVolume = { path: "/var/hyperledger/fabric-ca", openFile: ".consortium-open" } as const;
 
 /** Capabilities for entrypoints that start as root, chown the data, and drop to their own user. */
 const switchesUser = ["CHOWN", "DAC_OVERRIDE", "FOWNER", "SETGID", "SETUID"];
@@ -91,4 +95,15 @@ export const fabricRoles: Readonly<Record<string, RoleTraits>> = {
     reservedEnv: peerEnv,
   },
   chaincode: { title: "Chaincode", hostOnly: ["chaincode"] },
+  "fabric-ca": {
+    title: "Fabric CA",
+    backup: "each member",
+    unsaved: [fabricCaVolume.openFile],
+    callers: { api: ["clients"] },
+    hostOnly: ["operations"],
+    health: { port: "operations", path: "/healthz" },
+    metrics: { port: "operations", path: "/metrics" },
+    dataPaths: () => [fabricCaVolume.path],
+    reservedEnv: fabricCaEnv,
+  },
 };

@@ -3,7 +3,7 @@ import { bundleCommand } from "../../health/exports.js";
 import type { PlannedExport } from "../../network-type.js";
 import { mspCaFiles, nodeOUs } from "./material.js";
 import { monitorUser } from "./organizations.js";
-import type { ConnectionProfile, ProfileIdentity, ProfileNode } from "./profile.js";
+import { type ConnectionProfile, type ProfileIdentity, withUrls } from "./profile.js";
 import type { FabricPlan } from "./types.js";
 
 /** One identity of an organisation, with its connection details. `key` is empty if the user holds its own. */
@@ -43,23 +43,26 @@ export function exportableUsers({ organizations, revoked }: FabricPlan): Planned
 /** Returns an application's files by path. Peer and orderer certificates are separate (Huawei BCS guide, 2.8). */
 export function sdkBundle(application: Application): Record<string, string> {
   const { profile, certificate, key, caCertificate } = application;
-  const json = (value: ConnectionProfile) => `${JSON.stringify(value, undefined, 2)}\n`;
-  const inside = {
-    ...profile,
-    peers: withInternalUrls(profile.peers),
-    orderers: withInternalUrls(profile.orderers),
-  };
-  const [ownPeer = ""] = profile.organizations[profile.client.organization]?.peers ?? [];
-  const caTls = Object.values(profile.certificateAuthorities ?? {}).flatMap((one) => one.tlsCACerts.pem);
   return {
     "README.md": readme(application),
-    "connection.json": json(profile),
-    ...(hasInside(profile) ? { "connection-inside.json": json(inside) } : {}),
-    hosts: hostsFile(profile),
+    ...connectionFiles(profile),
     "msp/config.yaml": nodeOUs,
     ...mspCaFiles(caCertificate),
     [certificateFile]: certificate,
     ...(key === "" ? {} : { [keyFile]: key }),
+  };
+}
+
+/** Returns the files with which any identity of an organisation connects. */
+export function connectionFiles(profile: ConnectionProfile): Record<string, string> {
+  const json = (value: ConnectionProfile) => `${JSON.stringify(value, undefined, 2)}\n`;
+  const inside = withUrls(profile, (_name, { url, insideUrl = url }) => ({ url: insideUrl }));
+  const [ownPeer = ""] = profile.organizations[profile.client.organization]?.peers ?? [];
+  const caTls = Object.values(profile.certificateAuthorities ?? {}).flatMap((one) => one.tlsCACerts.pem);
+  return {
+    "connection.json": json(profile),
+    ...(hasInside(profile) ? { "connection-inside.json": json(inside) } : {}),
+    hosts: hostsFile(profile),
     ...(caTls.length > 0 ? { "ca/tlsca.pem": [...new Set(caTls)].join("") } : {}),
     "peers/tlsca.pem": profile.peers[ownPeer]?.tlsCACerts.pem ?? "",
     "orderers/tlsca.pem": [...new Set(Object.values(profile.orderers).map((one) => one.tlsCACerts.pem))].join(
@@ -79,16 +82,9 @@ function hostsFile({ orderers, peers }: ConnectionProfile): string {
   return [...new Set(lines)].join("");
 }
 
-function hasInside({ peers, orderers }: ConnectionProfile): boolean {
-  return Object.values({ ...peers, ...orderers }).some(({ insideUrl }) => insideUrl !== undefined);
-}
-
-function withInternalUrls(nodes: ConnectionProfile["peers"]): Record<string, ProfileNode> {
-  return Object.fromEntries(
-    Object.entries(nodes).map(([name, { insideUrl, ...node }]) => [
-      name,
-      { ...node, url: insideUrl ?? node.url },
-    ]),
+function hasInside({ peers, orderers, certificateAuthorities }: ConnectionProfile): boolean {
+  return Object.values({ ...peers, ...orderers, ...certificateAuthorities }).some(
+    ({ insideUrl }) => insideUrl !== undefined,
   );
 }
 

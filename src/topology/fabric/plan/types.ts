@@ -74,7 +74,10 @@ export interface PlannedOrganization {
   readonly users: readonly string[];
   /** The users that have attributes or their own key, by name. Absent if there are none. */
   readonly enrollments?: Readonly<Record<string, Enrollment>>;
+  /** Set also if it only has `fabricCa`, whose certificate is in the state and not in the plan. */
   readonly clientCas?: ClientCas;
+  /** The Fabric CA that the stack deploys for it. */
+  readonly fabricCa?: { readonly service: string };
   /** The client CAs that have a `url`. Absent if there are none. */
   readonly caServers?: readonly CaServer[];
   /** Its identity CAs under the user's root, by common name. Absent if there are none. */
@@ -90,6 +93,23 @@ export interface CaServer {
   readonly caName?: string;
   /** One PEM block each. */
   readonly tlsCas: readonly string[];
+}
+
+/** Certificates of one client that a deployed Fabric CA has revoked. */
+export interface FabricCaRevocation {
+  /** The `keyFingerprint` of the CA. */
+  readonly ca: string;
+  readonly organization: string;
+  /** The enrollment ID. Empty if the CA did not name it. */
+  readonly identity: string;
+  /** Hexadecimal, without leading zeros. */
+  readonly serials: readonly string[];
+  /** When the stack has read it. ISO 8601. */
+  readonly date: string;
+  /** Set if the client had no other certificate. Fabric CA does not report whether an identity is revoked. */
+  readonly endsIdentity?: true;
+  /** Set until it has reached every channel. */
+  readonly isPending?: true;
 }
 
 /** An identity CA whose certificate and key the user provides. */
@@ -226,6 +246,8 @@ export interface FabricPlan {
   readonly sans?: Readonly<Record<string, readonly string[]>>;
   readonly certificates: Lifetime;
   readonly revoked: readonly Revocation[];
+  /** The revocations that a command has read from the deployed Fabric CAs, and that the state lacks. */
+  readonly fabricCaRevocations?: readonly FabricCaRevocation[];
   /** The latest CA rotation of each organisation, by name. Absent if there is none. */
   readonly caRotations?: Readonly<Record<string, OrganizationRotation>>;
 }

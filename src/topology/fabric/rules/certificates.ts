@@ -135,3 +135,21 @@ export const manyUsers: Rule<FabricStack> = {
         }),
       ),
 };
+
+export const fabricCaWithoutPeers: Rule<FabricStack> = {
+  id: "fabric-ca-peers",
+  severity: "error",
+  holds: "an organisation with a `fabricCa` must have a peer",
+  source: "project rule: only such an organisation has channels and a connection profile for its clients",
+  check: ({ fabric }, at) =>
+    Object.entries(fabric.organizations).flatMap(([name, { fabricCa, peers }]) =>
+      fabricCa && Object.keys(peers).length === 0
+        ? at(["fabric", "organizations", name, "fabricCa"], {
+            message: `${name} has no peer, so its clients could use no channel`,
+            found: fabricCa.server,
+            allowed: "a Fabric CA in an organisation with peers",
+            remedy: "remove the key",
+          })
+        : [],
+    ),
+};

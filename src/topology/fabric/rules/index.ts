@@ -17,7 +17,13 @@ import { admissionOutage } from "./admission.js";
 import { channelRedundancy } from "./availability.js";
 import { batchPair, batchPreferred, batchSizes } from "./batch.js";
 import { bftFindings, bftRuleGroup, bftVersion } from "./bft.js";
-import { certificateLifetime, clientCaServer, manyUsers, revokedOrganization } from "./certificates.js";
+import {
+  certificateLifetime,
+  clientCaServer,
+  fabricCaWithoutPeers,
+  manyUsers,
+  revokedOrganization,
+} from "./certificates.js";
 import { chaincodePolicy } from "./chaincode-policy.js";
 import { chaincodeBuild, chaincodeIndex, chaincodeSource } from "./chaincodes.js";
 import { channelName, channelOrganizations, channelPeers } from "./channel-organizations.js";
@@ -63,6 +69,7 @@ const stackRules: readonly Rule<FabricStack>[] = [
   revokedOrganization,
   clientCaServer,
   manyUsers,
+  fabricCaWithoutPeers,
   chaincodeSource,
   chaincodeBuild,
 ];

@@ -22,12 +22,16 @@ export const nameLength: Rule<FabricSettings> = {
     "a name including its domain must not exceed 64 characters, the limit for a certificate's common name",
   source: "RFC 5280, ub-common-name",
   check(fabric, at) {
-    const names = everyOrganization(fabric).flatMap(({ domain, path, nodes, users, signer }): Named[] => [
-      // The longest name that every organisation needs.
-      { name: `${signer ? monitorUser : "Admin"}@${domain}`, path: [...path, "domain"] },
-      ...nodes.map((node) => ({ name: nodeName(node.name, domain), path: node.path })),
-      ...users.map((user, index) => ({ name: `${user}@${domain}`, path: [...path, "users", index] })),
-    ]);
+    const names = everyOrganization(fabric).flatMap(
+      ({ domain, path, nodes, fabricCa, users, signer }): Named[] => [
+        // The longest name that every organisation needs.
+        { name: `${signer ? monitorUser : "Admin"}@${domain}`, path: [...path, "domain"] },
+        ...[...nodes, fabricCa ?? []]
+          .flat()
+          .map((one) => ({ name: nodeName(one.name, domain), path: one.path })),
+        ...users.map((user, index) => ({ name: `${user}@${domain}`, path: [...path, "users", index] })),
+      ],
+    );
     return names
       .filter(({ name }) => name.length > longest)
       .map(({ name, path }) =>

@@ -9,6 +9,7 @@ const mainPort: Readonly<Record<ServiceOnServer["role"], number>> = {
   kafka: rolePorts.kafka.client,
   orderer: rolePorts.orderer.grpc,
   peer: rolePorts.peer.grpc,
+  "fabric-ca": rolePorts["fabric-ca"].api,
 };
 
 /**
@@ -51,7 +52,7 @@ export const sharedServer: Rule<FabricStack> = {
   source: "project rule: one server failure would stop several quorum members",
   check({ tier, fabric }, at) {
     if (tier === "trial") return [];
-    const members = placementsOf(fabric).filter(({ role }) => role !== "peer");
+    const members = placementsOf(fabric).filter(({ role }) => role !== "peer" && role !== "fabric-ca");
     return members.flatMap(({ role, server, name, path }, index) => {
       const earlier = members.slice(0, index).find((other) => other.role === role && other.server === server);
       if (!earlier) return [];

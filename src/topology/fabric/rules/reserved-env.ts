@@ -150,3 +150,12 @@ export const couchdbEnv: readonly ReservedEnv[] = [
     reason: "CouchDB finds its databases only under its original node name and configuration",
   },
 ];
+
+/** The variables that the user must not set on Fabric CA. */
+export const fabricCaEnv: readonly ReservedEnv[] = [
+  {
+    pattern: /^(FABRIC_CA_|CA_CFG_PATH=)/,
+    reason: "the stack's configuration restricts the CA to clients, and keeps its revocations",
+    alternative: "a server of your own in `clientCas`",
+  },
+];

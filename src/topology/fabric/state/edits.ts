@@ -15,8 +15,10 @@ import {
   sequenceRecord,
   sharingRecord,
 } from "../changes/history/records.js";
+import { mergeFabricCaRevocations } from "../changes/pki/fabric-ca.js";
 import type { CaDatabase } from "../changes/pki/issued.js";
 import { caDatabaseName } from "../changes/pki/issued.js";
+import type { FabricCaRevocation } from "../plan/types.js";
 import { deployedFabric } from "./status.js";
 
 /**
@@ -30,6 +32,7 @@ export function mergeCaDatabases(saved: StateExport, current: StateExport): Stat
   const both = [old, now].map(({ outputs }) => outputs?.input as CaDatabase);
   const clientCrls = [...new Set(both.flatMap((one) => one.clientCrls ?? []))];
   const channelOnly = [...new Set(both.flatMap((one) => one.channelOnly ?? []))];
+  const fabricCaRevocations = mergeFabricCaRevocations(...both.map((one) => one.fabricCaRevocations));
   const input = {
     ...both[0],
     certificates: [...new Set(both.flatMap(({ certificates }) => certificates))].sort(),
@@ -37,8 +40,27 @@ export function mergeCaDatabases(saved: StateExport, current: StateExport): Stat
     revoked: both.flatMap(({ revoked }) => revoked),
     ...(channelOnly.length > 0 ? { channelOnly } : {}),
     ...(clientCrls.length > 0 ? { clientCrls } : {}),
+    ...(fabricCaRevocations.length > 0 ? { fabricCaRevocations } : {}),
   };
-  return withChanges(saved, [old], { inputs: { ...old.inputs, input }, outputs: { ...old.outputs, input } });
+  return withDatabase(saved, old, input);
+}
+
+const withDatabase = (state: StateExport, record: StateResource, input: CaDatabase) =>
+  withChanges(state, [record], {
+    inputs: { ...record.inputs, input },
+    outputs: { ...record.outputs, input },
+  });
+
+/** Adds revocations of the deployed Fabric CAs to the CA database. @throws Error if the state has none */
+export function withFabricCaRevocations(
+  state: StateExport,
+  added: readonly FabricCaRevocation[],
+): StateExport {
+  const record = resourcesOf(state).find(({ urn }) => nameIn(urn) === caDatabaseName);
+  if (!record) throw new Error(`the state has no ${caDatabaseName}`);
+  const database = record.outputs?.input as CaDatabase;
+  const fabricCaRevocations = mergeFabricCaRevocations(database.fabricCaRevocations, added);
+  return withDatabase(state, record, { ...database, fabricCaRevocations });
 }
 
 /** Adds the keys that users and admins got after the backup, so that a restore does not replace what applications hold. */

@@ -64,6 +64,8 @@ export interface RoleTraits {
   dataPaths?(service: Pick<PlannedService, "env" | "properties">): readonly string[];
   /** How a backup saves the role's volumes. Default: a stack with such volumes cannot be backed up. */
   readonly backup?: BackupMethod;
+  /** The names of files that a backup omits, so that a service can tell that its volume was restored. */
+  readonly unsaved?: readonly string[];
   /** Set if the role's images come from a vendor package by default. The user's registry may provide them instead. */
   readonly packaged?: true;
   /** Files that the service rewrites at startup. Changes to them are not drift. */

@@ -269,7 +269,9 @@ function dataDirectoriesOn(server: string, services: readonly PlannedService[]) 
 
 /** On a cluster, lets the exporter connect to a service. The pod stays the same; its Service and policy change. */
 export function openToExporter(service: PlannedService, quorums: readonly PlannedQuorum[]): PlannedService {
-  const probed = quorumOf(quorums, service) ? Object.values(memberPortsOf(service)) : dependentPorts(service);
+  const probed = quorumOf(quorums, service)
+    ? Object.values(memberPortsOf(service))
+    : standalonePorts(service);
   const open = (port: PlannedPort): PlannedPort =>
     probed.includes(port)
       ? { ...port, exposure: "private", callers: [...(port.callers ?? []), "exporter"] }
@@ -277,9 +279,11 @@ export function openToExporter(service: PlannedService, quorums: readonly Planne
   return { ...service, ports: service.ports.map(open) };
 }
 
-/** On a cluster, returns the ports of a service that serves a member from its own pod. A sidecar has none. */
-const dependentPorts = ({ belongsTo, ports }: PlannedService) =>
-  ports.filter(({ exposure }) => belongsTo !== undefined && exposure !== "loopback");
+/** On a cluster, returns the probed ports of a service that is no member. A sidecar has none. */
+const standalonePorts = ({ role, belongsTo, ports }: PlannedService) =>
+  ports.filter(({ name, exposure }) =>
+    belongsTo === undefined ? name === traitsOf(role).health?.port : exposure !== "loopback",
+  );
 
 const quorumOf = (quorums: readonly PlannedQuorum[], { name }: PlannedService) =>
   quorums.find(({ members }) => members.some((member) => member.name === name));
@@ -299,7 +303,7 @@ function probeOf(context: StackBase, { quorums, own }: Monitored, service: Plann
   const { name, role, server, memberId, ready = [] } = service;
   const quorum = quorumOf(quorums, service);
   const onServers = context.placement.usesHostNetwork;
-  if (role === registryRole || (!onServers && !quorum && dependentPorts(service).length === 0))
+  if (role === registryRole || (!onServers && !quorum && standalonePorts(service).length === 0))
     return undefined;
   const address = addressWithin(context, server);
   const gateway = service.ports.find(({ exposure }) => exposure === "bridge")?.address;

@@ -51,10 +51,25 @@ export function fabricIdentities(fabric: FabricSettings, plan: Plan): PlannedIde
       }),
     ),
   );
+  const cas = everyOrganization(fabric).flatMap(({ name, fabricCa }): PlannedIdentity[] =>
+    fabricCa && !plan.cluster
+      ? [
+          {
+            id: `Fabric CA of ${name}`,
+            path: formatPath(["fabric", ...fabricCa.path]),
+            fixed: { server: fabricCa.server },
+            traits: [],
+            within: [`organisation ${name}`, `server ${fabricCa.server}`],
+            reason: "its server holds its database",
+            alternative: "if the server is lost, see docs/guides/fabric-ca.md#restore-the-ca",
+          },
+        ]
+      : [],
+  );
   // BFT needs at least four orderers, so one that lost its disk can only be swapped within a single update.
   const orderers = plan.services.filter(({ role }) => role === "orderer").map(({ name }) => `node ${name}`);
   const swappable = isByzantine(fabric.ordering) && orderers.length === 4 ? orderers : [];
-  return [...organizations, ...messaging].map((one) =>
+  return [...organizations, ...messaging, ...cas].map((one) =>
     swappable.includes(one.id)
       ? {
           ...one,

@@ -11,6 +11,7 @@ import type { ConfigureChannelSpec } from "../../state/specs.js";
 import { channelBeingDeleted, deletedChannelsIn, deployedFabric } from "../../state/status.js";
 import type { Applied } from "../managed.js";
 import { clientCasOf } from "../pki/client-cas.js";
+import { storedClientCa } from "../pki/fabric-ca.js";
 import { domainOf } from "../pki/issued.js";
 import type { KnownChannel } from "./records.js";
 import { deployedIn, type Participants } from "./records.js";
@@ -207,8 +208,12 @@ export const clientCaInChannel: Rule<{ readonly plan: PlanWithFabric; readonly s
       .flatMap(({ desired }) => [...desired.organizations, ...desired.ordering.organizations]);
     return plan.networks.fabric.organizations.flatMap((organization) => {
       const { name, mspId } = organization;
-      const kept = clientCasOf(organization).map((one) => summarize(one).key);
+      const deployed = [storedClientCa(name, status)?.certificate ?? []].flat();
+      const kept = [...clientCasOf(organization), ...(organization.fabricCa ? deployed : [])].map(
+        (one) => summarize(one).key,
+      );
       const removed = [
+        ...deployed,
         ...(before[mspId] ?? []),
         ...leaving.filter((one) => one.mspId === mspId).flatMap(clientCasOf),
       ]

@@ -1,6 +1,7 @@
 import type { Revocation } from "../../../../config/fabric/certificates.js";
 import type { OrganizationRotation } from "../../../../config/fabric/schema.js";
 import type { CertificateSummary } from "../../../../protocols/formats/certificate-summary.js";
+import type { FabricCaRevocation } from "../../plan/types.js";
 
 /** Name of the resource that holds the {@link CaDatabase}. */
 export const caDatabaseName = "fabric-ca-database";
@@ -24,6 +25,8 @@ export interface CaDatabase {
   readonly clientCas?: Readonly<Record<string, readonly string[]>> | undefined;
   /** CRLs that list every certificate that a client CA has ever revoked, PEM. Absent if there is none. */
   readonly clientCrls?: readonly string[] | undefined;
+  /** What the deployed Fabric CAs have ever revoked. `certs publish` adds to it. Absent if there is nothing. */
+  readonly fabricCaRevocations?: readonly FabricCaRevocation[] | undefined;
   /** The chain of every intermediate CA that was deployed, by common name. Absent if there is none. */
   readonly intermediateCas?: Readonly<Record<string, readonly string[]>> | undefined;
   /** The phases that an update has started to apply, by organisation. Absent if there is none. */

@@ -6,12 +6,14 @@ import type { Enrollment } from "../../../../protocols/fabric/pki/certificate.js
 import { summarize } from "../../../../protocols/formats/certificate-summary.js";
 import type { Status } from "../../../../state/status.js";
 import { caLabel } from "../../../changes/ca-rotation.js";
+import type { PlannedService } from "../../../plan/model/service.js";
 import { addressesOf } from "../../../plan/placement/addresses.js";
 import type { CertificateNames } from "../../plan/certificate-names.js";
 import { certificateNames } from "../../plan/certificate-names.js";
 import type { PlannedOrganization, PlanWithFabric } from "../../plan/types.js";
 import { issuedIn } from "../../state/pki.js";
 import type { ConsenterKeys } from "./consenter-keys.js";
+import { clientCaResource } from "./fabric-ca.js";
 import type { IdentityKey, RetiredCertificate } from "./issued.js";
 import { domainOf, localRevocations, nextGeneration } from "./issued.js";
 import type { Publication } from "./publication.js";
@@ -45,7 +47,7 @@ export interface PlannedLeaf {
   /** The prefix of their resource names. */
   readonly name: string;
   readonly commonName: string;
-  readonly profile: "identity" | "tls" | "tlsClient";
+  readonly profile: "identity" | "tls" | "tlsServer" | "tlsClient";
   /** The role of an identity. */
   readonly organizationalUnit?: string;
   readonly names?: CertificateNames;
@@ -88,6 +90,8 @@ export interface OrganizationPkiPlan {
   readonly externalAdmin: (PlannedLeaf & { readonly label: string }) | undefined;
   /** Set if its orderers have an admin port. A dedicated CA makes that port reject the organisation's other certificates. */
   readonly ordererAdmin: { readonly ca: TrustedCas; readonly client: PlannedLeaf } | undefined;
+  /** The CA in its Fabric CA server, and that server's TLS certificate. */
+  readonly fabricCa: { readonly ca: PlannedCa; readonly tls: PlannedLeaf } | undefined;
   readonly retiredKeys: readonly RetiredKey[];
   /** The entries of the CRLs in its nodes' local MSPs, and of those in the channels. */
   readonly crls: Readonly<Record<"local" | "published", readonly Revocation[]>>;
@@ -124,6 +128,7 @@ export function planOrganizationPki(
   const enrollments = new Map(Object.entries(organization.enrollments ?? {}));
   const revoked = fabric.revoked.filter(isOwn);
   const operator = operatorLeaf(organization, generations);
+  const fabricCa = planFabricCa(organization, plan, generations);
   const hasAdminPort = orderers.length > 0 && !hasSystemChannel(fabric.ordering.consensus);
   return {
     organization,
@@ -139,6 +144,7 @@ export function planOrganizationPki(
     })),
     externalAdmin: admin && { ...adminLeaf, label: caLabel("admin", adminLeaf.generation) },
     ordererAdmin: hasAdminPort ? { ca: cas("adminca"), client: operator } : undefined,
+    fabricCa,
     retiredKeys: [
       // Once a move to the signer is complete, the state keeps no admin key.
       ...retiredIdentityKeys(
@@ -150,6 +156,7 @@ export function planOrganizationPki(
         ...nodes.map(({ tls }) => tls),
         operator,
         ...(proposed ? [proposed] : []),
+        ...(fabricCa ? [fabricCa.tls] : []),
       ]),
     ],
     crls: {
@@ -236,17 +243,47 @@ function planNodes(
         profile: "identity",
         generation: generations.identity(name),
       },
-      tls: {
-        name: `${name}-tls`,
-        commonName: name,
-        profile: "tls",
-        names: certificateNames(name, [
-          ...addressesOf(plan, server),
-          ...(plan.networks.fabric.sans?.[name] ?? []),
-        ]),
-        generation: generations.tls(name),
-      },
+      tls: tlsLeaf({ name, server }, plan, generations),
     }));
+}
+
+function tlsLeaf(
+  { name, server }: Pick<PlannedService, "name" | "server">,
+  plan: PlanWithFabric,
+  generations: KeyGenerations,
+): PlannedLeaf {
+  return {
+    name: `${name}-tls`,
+    commonName: name,
+    profile: "tls",
+    names: certificateNames(name, [
+      ...addressesOf(plan, server),
+      ...(plan.networks.fabric.sans?.[name] ?? []),
+    ]),
+    generation: generations.tls(name),
+  };
+}
+
+/** The CA's key reaches a server, so it is a root of its own that no rotation and no signer concerns. */
+function planFabricCa(
+  { name, domain, fabricCa }: PlannedOrganization,
+  plan: PlanWithFabric,
+  generations: KeyGenerations,
+): OrganizationPkiPlan["fabricCa"] {
+  const service = plan.services.find((one) => one.name === fabricCa?.service);
+  return (
+    service && {
+      ca: {
+        name: clientCaResource(name),
+        label: "clientca",
+        commonName: `clientca.${domain}`,
+        isProtected: plan.data === "keep",
+        isExternal: false,
+        given: undefined,
+      },
+      tls: { ...tlsLeaf(service, plan, generations), profile: "tlsServer" },
+    }
+  );
 }
 
 function userLeaf(user: string, domain: string, generations: KeyGenerations): PlannedLeaf {

@@ -80,6 +80,7 @@ function nextDatabase(
     ...(channelOnly.length > 0 && { channelOnly }),
     ...(issued.exportedKeys && { exportedKeys: issued.exportedKeys }),
     ...recordClientCas(fabric, issued),
+    ...(issued.fabricCaRevocations && { fabricCaRevocations: issued.fabricCaRevocations }),
     ...(fabric.caRotations && { caRotations: fabric.caRotations }),
     ...(retired.length > 0 && { retired }),
   };

@@ -13,11 +13,13 @@ import { settingsOf, withoutImplied } from "../../../../protocols/fabric/blocks/
 import { signersOf } from "../../../../protocols/fabric/blocks/signers.js";
 import { summarize } from "../../../../protocols/formats/certificate-summary.js";
 import type { Status } from "../../../../state/status.js";
+import { fabricCaName } from "../../plan/organizations.js";
 import type { FabricPlan } from "../../plan/types.js";
 import { issuedIn } from "../../state/pki.js";
 import { deployedFabric } from "../../state/status.js";
 import { managedSettings } from "../managed.js";
 import { clientCasOf, withRecordedCrls } from "./client-cas.js";
+import { fabricCaRevocationsOf } from "./fabric-ca.js";
 import { domainOf, type Issued, isClient, pendingRevocations } from "./issued.js";
 import { mergeRevocations } from "./revocation.js";
 import { organizationsOf } from "./rotation.js";
@@ -85,7 +87,18 @@ export function revokedCertificates(
         wasEnforced: published.has(serial),
       }));
     });
-    return [...ofOwnCas, ...ofClientCas];
+    const ofFabricCa = fabricCaRevocationsOf(fabric, issued)
+      .filter((one) => one.organization === organization.name)
+      .flatMap(({ ca, serials, isPending }) =>
+        serials.map((serial) => ({
+          identity: `clients of ${fabricCaName}.${domain}`,
+          mspId,
+          serial,
+          cas: [ca],
+          wasEnforced: !isPending,
+        })),
+      );
+    return [...ofOwnCas, ...ofClientCas, ...ofFabricCa];
   });
 }
 

@@ -14,6 +14,7 @@ export function fabricSources(fabric: FabricPlan, pki: PkiPlan, status: Status):
   const { organizations, messaging } = pki;
   return mergeSources([
     ...organizations.map((one) => organizationSources(one, fabric)),
+    ...organizations.flatMap((one) => fabricCaSources(one, fabric.certificates) ?? []),
     ...(messaging ? messagingSources(messaging, fabric.certificates) : []),
     { keys: [], certificates: [], material: {}, trust: enforcedTrust(fabric, pki, status) },
   ]);
@@ -83,6 +84,23 @@ function organizationSources(
       ...Object.fromEntries(ofNodes),
     },
     expiry: cas.filter((one) => typeof one === "string"),
+  };
+}
+
+function fabricCaSources(
+  { fabricCa, tlsCa }: OrganizationPkiPlan,
+  lifetime: Lifetime,
+): MaterialSources | undefined {
+  if (!fabricCa) return undefined;
+  const { name, commonName, names, generation } = fabricCa.tls;
+  const tls = certificateSource(name, { from: [caSources(tlsCa)[0], names], lifetime }, generation);
+  return {
+    keys: [],
+    certificates: [certificateSource(fabricCa.ca.name), tls],
+    material: {
+      [material.tlsCertificate(commonName)]: { certificates: [tls] },
+      [material.tlsKey(commonName)]: { from: tls.key },
+    },
   };
 }
 

@@ -86,7 +86,7 @@ export function predictFabric(
 
 /** Returns an organisation's CAs and CRLs as a channel gets them, with placeholders for those that do not exist yet. */
 function publicBundle(
-  { organization, ca, tlsCa, crls }: OrganizationPkiPlan,
+  { organization, ca, tlsCa, crls, fabricCa }: OrganizationPkiPlan,
   pemOf: (resource: string) => string,
 ) {
   const { mspId, clientCas } = organization;
@@ -99,6 +99,11 @@ function publicBundle(
     tlsCaCertificate,
     ...(otherCa && { otherCas: { caCertificate: otherCa, tlsCaCertificate: otherTlsCa } }),
     ...(crls.published.length > 0 && { crls: [unknownCertificate] }),
-    ...(clientCas && { clientCas }),
+    ...(clientCas && {
+      clientCas: {
+        ...clientCas,
+        roots: [...clientCas.roots, ...(fabricCa ? [pemOf(`${fabricCa.ca.name}-cert`)] : [])],
+      },
+    }),
   };
 }

@@ -18,12 +18,13 @@ export function unrecordedRevocations(
   const certificates = database.certificates.map(summarize);
   const { organizations, ordering, revoked } = withRecordedCrls(written, database);
   const own = mergeRevocations([...database.revoked, ...revoked], certificates).flatMap((one) => one.serials);
+  const ofFabricCas = (database.fabricCaRevocations ?? []).flatMap((one) => one.serials);
   const lines = [...organizations, ...ordering.organizations].flatMap((organization) => {
     const { mspId, clientCas } = organization;
     const external = (clientCas?.crls ?? []).flatMap((crl) =>
       clientCasOf(organization).flatMap((ca) => serialsInCrl(crl, ca)),
     );
-    const recorded = new Set([...own, ...external]);
+    const recorded = new Set([...own, ...external, ...ofFabricCas]);
     const prefix = `MSP/${mspId}/CRL/`;
     const serials = settings
       .filter((name) => name.startsWith(prefix))
