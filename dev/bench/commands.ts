@@ -2,6 +2,7 @@
 
 import { randomBytes } from "node:crypto";
 import { cpus } from "node:os";
+import { root } from "../../src/runtime/checkout.js";
 import { onHost } from "../../test/e2e/support/hosts.js";
 import { startBackupServer } from "../../test/support/backup-server.js";
 import { ensureImages } from "../lab/images/build.js";
@@ -71,7 +72,9 @@ async function measureNear(checkout: string): Promise<Figures> {
     )),
     ...(await timesOf("`service restart` of a peer", () => cli(["service", "restart", peer, "--yes"]))),
     ...(await measurePeerChange(project)),
-    ...(await measureBackup(project, cli)),
+    ...(await withBackups(project, () =>
+      timesOf("`backup create`", () => cli(["backup", "create", "--yes"])),
+    )),
     ...(await measureServerOff(cli)),
     ...(await measureChanges(project, cli)),
   };
@@ -86,7 +89,30 @@ async function measureDistant(checkout: string): Promise<Figures> {
   return figures;
 }
 
-async function measureBackup({ pulumi }: Project, cli: Cli): Promise<Figures> {
+/** Returns the report of `maintain` with nothing due but the backup, against `backup create`. */
+export async function benchMaintain(runs: number): Promise<string> {
+  await ensureImages("backup", console.log);
+  try {
+    const project = await createNetworkProject(root, near);
+    const cli = cliOf(root, project);
+    // A backup is due after half of this.
+    await project.pulumi(["config", "set", "--path", "consortium:backup.maxAge", "2s"]);
+    return await withBackups(project, async () => {
+      const timing = (...args: string[]) => ({
+        title: `\`${args.join(" ")}\``,
+        run: () => timesOf("a daily run", () => cli([...args, "--yes"])),
+      });
+      // The first run also prunes and rehearses.
+      await cli(["maintain", "--yes"]);
+      return compare([timing("maintain"), timing("backup", "create")], runs);
+    });
+  } finally {
+    await removeHosts(hostNames(near.servers), console.log);
+  }
+}
+
+/** Deploys the network with backups to a repository on this machine. */
+async function withBackups<T>({ pulumi }: Project, work: () => Promise<T>): Promise<T> {
   const [host] = await status(currentLab());
   const backend = await startBackupServer("s3", host?.address?.replace(/\d+$/, "1") ?? "");
   try {
@@ -98,7 +124,7 @@ async function measureBackup({ pulumi }: Project, cli: Cli): Promise<Figures> {
     for (const [key, value = ""] of secrets)
       await pulumi(["config", "set", "--secret", "--path", `consortium:backup.${key}`, value]);
     await pulumi(up);
-    return await timesOf("`backup create`", () => cli(["backup", "create", "--yes"]));
+    return await work();
   } finally {
     await backend.close();
   }

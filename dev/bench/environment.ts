@@ -51,7 +51,7 @@ export async function rejectOtherStacks(sizes: readonly Size[]): Promise<void> {
   const other = findOtherStack(found);
   if (other)
     throw new Error(
-      `stack ${other.stack} runs on lab host ${other.host}, which the benchmark would recreate. Destroy that stack first, or set CONSORTIUM_LAB=bench to use a separate lab`,
+      `stack ${other.stack} runs on lab host ${other.host}, which the benchmark would recreate. Destroy that stack first`,
     );
 }
 

@@ -12,7 +12,7 @@ import { currentCommit } from "../../test/faults/commit.js";
 import { currentLab } from "../lab/lab.js";
 import { ensureProgramsBundle } from "../scripts/setup/programs-bundle.js";
 import { benchBackup } from "./backup.js";
-import { benchCommands } from "./commands.js";
+import { benchCommands, benchMaintain } from "./commands.js";
 import { consortium, destroy } from "./consortium.js";
 import { ansible, pyinfra, recipe, shell } from "./contenders.js";
 import { benchDemo, benchParallel } from "./demo.js";
@@ -244,6 +244,17 @@ program
     record("script", "A first update and the script", async () => {
       await rejectOtherStacks([6]);
       return benchScript(runs);
+    }),
+  );
+
+program
+  .command("maintain")
+  .description("compare maintain, with nothing due but the backup, with backup create")
+  .option("--runs <number>", "number of runs", parseRuns, 3)
+  .action(({ runs }: { runs: number }) =>
+    record("maintain", "The daily run", async () => {
+      await rejectOtherStacks([6]);
+      return benchMaintain(runs);
     }),
   );
 

@@ -1390,3 +1390,17 @@ src/cli/commands/sdk.ts:
   - call: if (!hasOwnKey
     test: src/cli/commands/sdk.test.ts
     title: another key .* empty
+
+src/operations/maintain/renewal.ts:
+  - call: unreachableServers(
+    instead: '[]'
+    test: test/operations/maintain.test.ts
+    title: is refused if a server is off
+  - call: undoneChanges(
+    instead: '[]'
+    test: test/operations/maintain.test.ts
+    title: is refused if the last update has failed
+  - call: certificates?.unenforcedRevocations?.(
+    instead: '[]'
+    test: test/operations/maintain.test.ts
+    title: is refused if a revocation is not applied

@@ -14,6 +14,7 @@ import { init } from "./commands/init.js";
 import { block, tx } from "./commands/ledger.js";
 import { list } from "./commands/list.js";
 import { logs } from "./commands/logs.js";
+import { maintain } from "./commands/maintain.js";
 import { monitoring } from "./commands/monitoring.js";
 import { org } from "./commands/org.js";
 import { plan } from "./commands/plan.js";
@@ -64,7 +65,7 @@ export const commandGroups: Readonly<Record<string, readonly AnyCommand[]>> = {
   Configure: [init, validate, check, plan, render, firewall, images],
   Inspect: [status, logs, drift, audit, dashboard, monitoring],
   Connect: [ledger, ...clientCommands, sdk],
-  Operate: [service, network, certs, backup, recover, volumes],
+  Operate: [maintain, service, network, certs, backup, recover, volumes],
   "Work with other owners": [org, ...partnerCommands],
   Other: [github],
 };

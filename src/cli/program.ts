@@ -1,8 +1,7 @@
-import { readFileSync } from "node:fs";
 import addCompletion from "@bomb.sh/tab/commander";
 import { Command } from "commander";
 import type { EarlyExport } from "../operations/stack/state.js";
-import { checkoutPath } from "../runtime/checkout.js";
+import { packageVersion } from "../runtime/checkout.js";
 import { commandGroups } from "./commands.js";
 import { auditedCommands, register } from "./runner.js";
 
@@ -21,10 +20,9 @@ Examples:
 
 /** Creates the CLI with all commands. @param finish receives the exit status of a command that did not throw */
 export function createProgram(finish: (status: number) => void, early?: EarlyExport): Command {
-  const { version } = JSON.parse(readFileSync(checkoutPath("package.json"), "utf8")) as { version: string };
   const program = new Command("consortium")
     .description(about)
-    .version(version, "--version", "print the version")
+    .version(packageVersion(), "--version", "print the version")
     .configureHelp({ subcommandTerm: (command) => command.name() })
     .helpCommand(false)
     .showHelpAfterError(

@@ -490,6 +490,7 @@ const mutating: Record<string, Example> = {
     prompts: true,
     given: pausePeer,
   },
+  maintain: { args: "", shows: "is not deployed" },
   "certs publish": { args: "", shows: "nothing to publish" },
   "service start": { args: "kafka1", shows: "to be started: kafka1" },
   "network hibernate": {

@@ -202,7 +202,7 @@ interface Target {
 }
 
 /** Applies a confirmed change and records it in the audit log. */
-async function applyChange(
+export async function applyChange(
   change: Change,
   auditName: string,
   { stackRef, context }: Target,

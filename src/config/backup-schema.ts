@@ -13,6 +13,10 @@ const kept = (what: string, count: number) =>
     .default(count)
     .meta({ description: `Number of ${what} for which the latest backup is kept.` });
 
+export const weekdays = ["Sun", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat"] as const;
+
+const timeOfDay = z.string().regex(/^([01]\d|2[0-3]):[0-5]\d$/, "a time of day in UTC, such as 02:00");
+
 const common = z.strictObject({
   repository: z
     .string()
@@ -77,7 +81,29 @@ const common = z.strictObject({
     .prefault({})
     .meta({ description: "The backups that `backup prune` keeps, as in `restic forget`." }),
   maxAge: milliseconds.prefault("26h").meta({
-    description: "`status` warns if the latest backup is older.",
+    description:
+      "`status` warns if the latest backup is older. With a `window`, it is at least the longest time between two backups.",
+  }),
+  window: z
+    .strictObject({
+      days: z
+        .array(z.enum(weekdays))
+        .min(1)
+        .default([...weekdays])
+        .meta({ description: "The days on which the window begins." }),
+      from: timeOfDay.meta({ description: "Its start, in UTC.", examples: ["01:00"] }),
+      until: timeOfDay.meta({
+        description: "Its end, in UTC. Unless it is later than `from`, it is on the next day.",
+        examples: ["05:00"],
+      }),
+    })
+    .optional()
+    .meta({
+      description:
+        "When `maintain` may start a backup. Without it, `maintain` creates only backups that cause no outage.",
+    }),
+  rehearsalInterval: milliseconds.prefault("720h").meta({
+    description: "How often `maintain` rehearses the restore of the latest backup.",
   }),
 });
 
@@ -98,5 +124,8 @@ export const backup = common.extend({
     }),
 });
 
-/** The backup settings with defaults applied. `maxAge` is in ms. */
+/** The backup settings with defaults applied. `maxAge` and `rehearsalInterval` are in ms. */
 export type BackupSettings = z.output<typeof backup>;
+
+/** The backup settings that decide what `maintain` does. They have no secret, so the state has them. */
+export const backupSchedule = common.pick({ retention: true, window: true, rehearsalInterval: true }).strip();

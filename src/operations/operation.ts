@@ -125,8 +125,8 @@ export interface Procedure<Facts = never, Kind extends OperationKind = Operation
     /** The entries of other operations that return when it is removed. */
     readonly resumes?: readonly StoredEntry[] | undefined;
   };
-  /** The state whose keys the phases sign with. Default: the current one if a phase has `update`, or else none. */
-  readonly signsWith?: StateExport;
+  /** The state whose signers must respond, or false. Default: the current one if a phase has `update`, or else none. */
+  readonly signsWith?: StateExport | false;
   /** Makes the runner decrypt the state that it reads under the lease. The operation must not print or store that. */
   readonly readsSecrets?: boolean;
   /** The kinds of entry that it removes: with its first entry, or else after its last phase. */

@@ -99,8 +99,9 @@ export async function signersRespond({ plan, previous, mode, now }: Stack): Prom
   const { findings = [], unavailable = [] } = pulumi.runtime.isDryRun()
     ? {}
     : await checkSigners(plan, previous);
-  throwOnErrors(plan.stack, findings);
-  for (const name of unavailable)
+  // The command has reported them, and they must not delay the other organisations' renewals.
+  if (!mode.isRenewal) throwOnErrors(plan.stack, findings);
+  for (const name of mode.isRenewal ? [] : unavailable)
     warnOnce(
       `the signer cannot use the key of ${name}, so that CA renews no certificate. See docs/guides/signer.md#replace-a-lost-key`,
     );

@@ -5,22 +5,14 @@ import { acceptVariable } from "../actions/risks.js";
 import { hasRunner, publishUpdate } from "../actions/running-update.js";
 import { blockingUpdate } from "../state/in-progress.js";
 import type { Journal } from "../state/journal.js";
-import {
-  abandonCommand,
-  journalType,
-  storedJournal,
-  unfinishedIn,
-  unfinishedText,
-} from "../state/journal.js";
+import { abandonCommand, journalType, storedJournal, unfinishedText } from "../state/journal.js";
 import type { Status } from "../state/status.js";
 import { Mode } from "./mode.js";
 import { runError, warnOnce } from "./run-error.js";
 
 /** Returns an update's mode, and shares it with the provider. An operation that runs the update has put it in the journal. */
 export function readMode({ journal, networkId }: Status, accepted: readonly string[]): Mode {
-  const operation = unfinishedIn(journal)
-    .flatMap(({ update }) => update ?? [])
-    .find(hasRunner);
+  const operation = journal.entries.flatMap(({ update }) => update ?? []).findLast(hasRunner);
   if (networkId && pulumi.runtime.hasEngine() && !pulumi.runtime.isDryRun())
     publishUpdate(networkId, operation);
   if (!operation && accepted.length > 0) warnOnce(`${acceptVariable} accepts ${accepted.join(", ")}`);

@@ -6,14 +6,24 @@ import { earlierActionError } from "./run-error.js";
 
 /** Who runs an update, and with which risks. It also decides what a missing result of an action means. */
 export class Mode {
-  /** Set if the update is a phase of an operation, such as a recovery. */
-  readonly operation: UpdateMode | undefined;
+  /** Set if a command runs the update, and holds its lease. */
+  readonly runner: UpdateMode | undefined;
   /** The IDs of the risks that the operator has accepted. */
   readonly accepted: readonly string[];
 
-  constructor(operation?: UpdateMode, accepted: readonly string[] = []) {
-    this.operation = operation;
+  constructor(runner?: UpdateMode, accepted: readonly string[] = []) {
+    this.runner = runner;
     this.accepted = accepted;
+  }
+
+  /** Whether the update repeats the last one. It has all checks of a plain update. */
+  get isRenewal(): boolean {
+    return this.runner?.scope === "renewal";
+  }
+
+  /** Set if the update is a phase of another operation, such as a recovery. */
+  get operation(): UpdateMode | undefined {
+    return this.isRenewal ? undefined : this.runner;
   }
 
   /** The members that the update leaves unchanged. */

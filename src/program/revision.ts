@@ -69,7 +69,7 @@ interface Update {
 /** Fails if a command, such as a backup, holds a lease. */
 export async function checkLease({ plan, previous, mode }: Update): Promise<void> {
   const network = previous.networkId;
-  if (network === undefined || mode.operation || !pulumi.runtime.hasEngine()) return;
+  if (network === undefined || mode.runner || !pulumi.runtime.hasEngine()) return;
   const quorums = plan.quorums.map((quorum) => watchedQuorum(plan, quorum));
   await runCheck({ action: "check-lease", spec: { stack: plan.stack, network, quorums } });
 }

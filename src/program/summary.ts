@@ -12,6 +12,7 @@ import { compareUpdate, fingerprintsOf, type Update } from "../topology/changes/
 import { summaryText } from "../topology/changes/summary/text.js";
 import type { Transaction } from "../topology/network-type.js";
 import { hasExporter } from "../topology/plan/monitoring/roles.js";
+import { inputsOf, secretsOf } from "./deployed-stack.js";
 import type { CheckedStack } from "./stack.js";
 
 /** The changes of this run. One record is enough, because a program deploys only one consortium. */
@@ -61,9 +62,12 @@ export function trackedKey(name: string, opts: pulumi.CustomResourceOptions): pu
 
 /** Stores the settings and the plan, for the next summary and for commands. */
 class SettingsRecord extends pulumi.ComponentResource {
-  constructor(gzip: pulumi.Output<string>, opts: pulumi.ComponentResourceOptions) {
+  constructor(
+    outputs: Readonly<Record<"gzip" | "secrets", pulumi.Output<unknown>>>,
+    opts: pulumi.ComponentResourceOptions,
+  ) {
     super(settingsType, "settings", {}, opts);
-    this.registerOutputs({ ...formatRecord.input, gzip });
+    this.registerOutputs({ ...formatRecord.input, ...outputs });
   }
 }
 
@@ -87,11 +91,22 @@ export function summarize(
   const gzip = isRecorded.apply((recorded) => {
     isPartial = !recorded;
     const applied = recorded
-      ? { settings, written, isInCode, preceding, plan, fingerprints: fingerprintsOf(update) }
+      ? {
+          settings,
+          written,
+          isInCode,
+          preceding,
+          plan,
+          fingerprints: fingerprintsOf(update),
+          inputs: inputsOf(stack),
+        }
       : stored;
     return applied ? settingsOutput(applied) : "";
   });
-  new SettingsRecord(gzip, opts);
+  const secrets = pulumi.secret(
+    isRecorded.apply((recorded) => (recorded ? secretsOf(stack) : previous.secrets)),
+  );
+  new SettingsRecord({ gzip, secrets }, opts);
   if (!pulumi.runtime.hasEngine() || mode.operation?.scope === "volumes") return;
   const compared = compareUpdate(update);
   // The event loop is empty only after every resource was registered and its hooks have run.

@@ -16,6 +16,7 @@ import {
   signersRespond,
   stateIsCurrent,
 } from "./checks.js";
+import { deployedStack } from "./deployed-stack.js";
 import type { DeploymentTargetArgs } from "./deployment-target.js";
 import { Machines } from "./machines/machines.js";
 import type { MachineSource } from "./machines/types.js";
@@ -64,12 +65,12 @@ async function plan(opened: OpenedStack, machines: KnownMachines | undefined): P
   noUnfinishedDestroy(opened);
   packageIsInstalled();
   noUnfinishedOperation(opened);
-  const stack = await planStack(opened, machines);
+  const stack = opened.mode.isRenewal ? deployedStack(opened, machines) : await planStack(opened, machines);
   programMatchesOperation(stack);
   await openSshIsRecent(stack);
   // Findings that are based on a stale state would be misleading.
   await stateIsCurrent(stack);
-  return changesAreAllowed(stack);
+  return opened.mode.isRenewal ? stack : changesAreAllowed(stack);
 }
 
 /** Checks what the update needs, and a revocation does not. */

@@ -23,3 +23,8 @@ export function readBundled(name: string): string {
   const setUp = cachePath("bundle", name);
   return readFileSync(existsSync(setUp) ? setUp : checkoutPath("dist", name), "utf8");
 }
+
+/** Returns the version of this package. */
+export function packageVersion(): string {
+  return JSON.parse(readFileSync(checkoutPath("package.json"), "utf8")).version;
+}

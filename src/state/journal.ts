@@ -16,8 +16,9 @@ const updateMode = z.object({
    * - `volumes`: prepares the servers and creates the volumes. No node changes.
    * - `recovery`: starts the nodes with their deployed keys.
    * - `all`: an ordinary update.
+   * - `renewal`: repeats the last update from its record, which renews the certificates that are due.
    */
-  scope: z.enum(["volumes", "recovery", "all"]),
+  scope: z.enum(["volumes", "recovery", "all", "renewal"]),
   /** The members that the update leaves unchanged. */
   held: z.array(z.string()).readonly().optional(),
   /** The members that start with empty volumes. */

@@ -8,6 +8,7 @@ import { channelDeletionPhases } from "./stored-names.js";
 export type OperationKind =
   | "pulumi up"
   | "certs publish"
+  | "renewal"
   | "rotation"
   | "move"
   | "start"
@@ -50,7 +51,7 @@ interface PhaseRow {
   readonly restoreStage?: RestoreStage;
   /** Set if `--abandon` loses nothing here: `status` then names the commands that remain. */
   readonly canAbandon?: true;
-  /** Set if the entry only records a completed operation, and blocks nothing. */
+  /** Set if the entry is only a record: it blocks nothing, and no command must continue it. */
   readonly isFinished?: true;
   /** Replaces "KIND is not finished" in messages. */
   readonly summary?: string;
@@ -81,11 +82,14 @@ const canAbandon = true;
 const operations = {
   "pulumi up": { phases: {} },
   "certs publish": { phases: { publish: {} } },
+  // It leaves the same state as a failed `pulumi up`, which any command may repair.
+  renewal: { phases: { update: { isFinished: true }, result: { isFinished: true } } },
   rotation: {
     isDeclarative: true,
     yields: true,
     allows: [
       ...whileServing,
+      "renewal",
       "restore-service",
       "hibernate",
       "wake",

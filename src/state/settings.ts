@@ -1,8 +1,8 @@
-/** The settings and the plan of the last update that passed the preflight. They hold no secret. */
+/** The settings and the plan of the last update that passed the preflight. Its secrets are a separate, encrypted output. */
 import { gzipSync } from "node:zlib";
 import { z } from "zod";
 import { readCompressed } from "./read.js";
-import type { State } from "./resources.js";
+import { ofType, revealSecrets, type State } from "./resources.js";
 
 /** The record is the output of a component, which Pulumi does not count as a change. */
 export const settingsType = "consortium:index:Settings";
@@ -19,6 +19,18 @@ export interface AppliedSettings<Plan> {
   /** The settings alone do not determine it, because it also depends on sources, packages and partners' files. */
   readonly plan: Plan;
   readonly fingerprints?: Fingerprints;
+  /** What else the update has read from the project, so that a renewal can repeat it. Releases before 0.4.0 stored none. */
+  readonly inputs?: unknown;
+}
+
+/** The secrets that the update has passed to the services. */
+export interface AppliedSecrets<Secret = string> {
+  /** Environment values and CA keys, by material name. */
+  readonly env: Readonly<Record<string, Secret>>;
+  /** Passwords from vendor packages, by their names in the plan. */
+  readonly packages: Readonly<Record<string, string>>;
+  readonly registryPassword?: Secret | undefined;
+  readonly alertmanagerConfig?: string | undefined;
 }
 
 /** Digests of public values, by name. */
@@ -50,4 +62,9 @@ export function settingsOutput(applied: AppliedSettings<unknown>): string {
 /** @throws StatusError */
 export function readSettingsRecord(state: State): AppliedSettings<unknown> | undefined {
   return readCompressed(state, settingsType, z.object({ plan: z.object({}) }));
+}
+
+/** Returns undefined unless the state is decrypted. */
+export function readAppliedSecrets(state: State): AppliedSecrets | undefined {
+  return revealSecrets(ofType(state, settingsType)[0]?.outputs?.secrets) as AppliedSecrets | undefined;
 }

@@ -20,7 +20,7 @@ import { readMachines } from "./machines.js";
 import { readDeployedMembers, readQuorums, readServicesWithData, readUsedVolumes } from "./quorums.js";
 import type { State, StateResource } from "./resources.js";
 import { isLeftOutside, nameIn, ofType, resourcesOf } from "./resources.js";
-import { readSettingsRecord, settingsType } from "./settings.js";
+import { readAppliedSecrets, readSettingsRecord, settingsType } from "./settings.js";
 import { upgrade } from "./upgrade.js";
 import {
   readBridges,
@@ -80,6 +80,11 @@ export class Status {
   /** The settings and the plan of the last update that passed the preflight. */
   get settings() {
     return this.part(readSettingsRecord);
+  }
+
+  /** The secrets of that update. Undefined unless the state is decrypted. */
+  get secrets() {
+    return this.part(readAppliedSecrets);
   }
 
   /** The record and the number of that update. */

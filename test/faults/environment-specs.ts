@@ -150,6 +150,17 @@ export const environmentSpecs: Readonly<Record<EnvironmentName, EnvironmentSpec>
       organizationOf(config, "Org5").users = ["User1", "Eve"];
     },
   },
+  spare: {
+    ...onRaft,
+    stack: "faults-spare",
+    hosts: ["s1", "s2", "s3"],
+    missingPrerequisite: checkMicromamba,
+    prepare: async () => (config) => {
+      delete config["consortium:images"]?.registry;
+      organizationOf(config, "Org1").peers = { peer0: "s1" };
+      organizationOf(config, "Org5").peers = { bar: "s2" };
+    },
+  },
   small: { ...onRaft, stack: "faults-small", hosts: ["s1", "s2"], prepare: async () => minimal },
   onePeer: {
     ...onRaft,

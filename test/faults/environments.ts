@@ -3,6 +3,7 @@ export const environmentDescriptions = {
   kafka: "Fabric on Kafka, 4 hosts",
   raft: "Fabric on Raft, 4 hosts",
   drills: "Fabric on Raft with retained data and no registry, 4 hosts",
+  spare: "Fabric on Raft that can spare any server, 3 hosts",
   small: "Fabric on Raft, 2 hosts",
   onePeer: "Fabric on Raft with one peer and frequent snapshots, 2 hosts",
   couchdb: "Fabric on Raft with CouchDB, 4 hosts",

@@ -40,6 +40,7 @@ import { nodeLost } from "./scenarios/kubernetes/lost.js";
 import { podQuorumLost, podsProtected } from "./scenarios/kubernetes/protected.js";
 import { kafkaPodsRehearsed, podsRehearsed } from "./scenarios/kubernetes/rehearsed.js";
 import { longLedger } from "./scenarios/long-ledger.js";
+import { compressedYear, kubernetesMaintained } from "./scenarios/maintained.js";
 import { kafkaMigrated } from "./scenarios/migrated.js";
 import { monitoringScenarios } from "./scenarios/monitoring.js";
 import { kubernetesMonitored } from "./scenarios/monitoring-kubernetes.js";
@@ -118,6 +119,7 @@ export const scenarios: readonly Scenario[] = [
   couchdbChanged,
   persistence,
   expiredWithLostDisk,
+  compressedYear,
   revoked,
   revokedDespiteCollections,
   revocationPublished,
@@ -135,6 +137,7 @@ export const scenarios: readonly Scenario[] = [
   kafkaRevoked,
   kafkaMigrated,
   podsExpired,
+  kubernetesMaintained,
   nodeLost,
   ...drainScenarios,
   podsProtected,

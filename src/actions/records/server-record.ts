@@ -8,7 +8,7 @@ export interface RecordFound<Record> {
 }
 
 /** The stored name of a network-wide record: the file name without `.json`, or the ConfigMap key. */
-export type RecordName = "backup" | "backup-stopped" | "journal" | "revision" | "revocations";
+export type RecordName = "backup" | "backup-stopped" | "journal" | "maintain" | "revision" | "revocations";
 
 /*
  * Each server stores a copy of a network-wide record, so that any operator can resume the work. The scripts run as root

@@ -123,7 +123,7 @@ export async function backupFindings(
 }
 
 /** The clock of the machine that created the backup may be ahead by this much. */
-const skewMs = 300_000;
+export const skewMs = 300_000;
 
 /** @param timesMs the servers' records. A later time than now is ignored, because it would hide every missed backup */
 export function evaluateAge(timesMs: readonly number[], maxAgeMs: number, nowMs: number): StatusFinding[] {

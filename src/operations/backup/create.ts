@@ -1,16 +1,14 @@
 import { mkdtempDisposable, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { basename, join } from "node:path";
+import { join } from "node:path";
 import { serversTimeMs } from "../../actions/clock.js";
 import { requireLease } from "../../actions/records/lease.js";
 import { openRecordStore } from "../../actions/records/open.js";
 import { recordLocationOf } from "../../actions/records/record-store.js";
-import { ConfigurationError } from "../../config/load.js";
 import { inParallel } from "../../runtime/in-parallel.js";
 import { logProgress, logWarning } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { quote } from "../../runtime/ssh/quote.js";
-import type { StateExport } from "../../state/export.js";
 import { hasPendingOperations, secretsProviderOf } from "../../state/export.js";
 import { statusIn } from "../../state/status.js";
 import { wavesOf } from "../../topology/health/waves.js";
@@ -20,12 +18,7 @@ import type { CommandContext } from "../command-context.js";
 import { StateLockedError } from "../errors.js";
 import { cliCommand, type OperationRequest, operation, Refused } from "../operation.js";
 import { startWaves } from "../power/power.js";
-import { undeployedSettings } from "../recovery/update.js";
 import { readDeployedState } from "../stack/current-state.js";
-import { loadWithLogins } from "../stack/local-settings.js";
-import { openStack } from "../stack/open.js";
-import { undeployedSources } from "../stack/pending-builds.js";
-import { readSettings } from "../stack/project.js";
 import type { StackRef } from "../stack/stack-ref.js";
 import { exportState } from "../stack/state.js";
 import { operationsOf } from "../target.js";
@@ -44,9 +37,9 @@ import {
 } from "./catalog.js";
 import type { BackupPlan } from "./plan.js";
 import { namesOf, planBackup } from "./plan.js";
-import { copyProjectFiles } from "./project-files.js";
 import { openStore } from "./restic.js";
 import { withRevocationsOf } from "./restore-state.js";
+import { saveProject } from "./save-project.js";
 import type { BackupSource } from "./save-volumes.js";
 import { again, concurrentJobs, saveVolumes } from "./save-volumes.js";
 
@@ -251,31 +244,4 @@ async function createBackup(
     );
   }
   return { ...manifest, addedBytes };
-}
-
-/** Copies the project, and lists what a restore would refuse about it. No fault of the project prevents the backup. */
-async function saveProject(stackRef: StackRef, state: StateExport, target: string) {
-  const { raw } = readSettings(stackRef);
-  const loaded = await openStack(stackRef)
-    .desired()
-    .catch((error: unknown) => (error instanceof ConfigurationError ? error : Promise.reject(error)));
-  const isValid = !(loaded instanceof ConfigurationError);
-  const settings = isValid ? loaded.settings : loadWithLogins(stackRef, raw).loaded.settings;
-  if (!settings) throw loaded;
-  const { project, missingFiles } = await copyProjectFiles(stackRef, settings, target);
-  const checkOut = "Check out the deployed version, or deploy a valid one with pulumi up";
-  const differences = isValid
-    ? undeployedSettings(stackRef, loaded.plan, state)
-    : loaded.findings
-        .filter(({ severity }) => severity === "error")
-        .map(({ path, message }) => `${path}: ${message}`);
-  if (differences.length > 0)
-    missingFiles.push({
-      name: `the deployed ${basename(stackRef.file)}`,
-      reason: `this checkout differs (${differences.join("; ")}). ${checkOut}`,
-    });
-  for (const name of await undeployedSources(stackRef, state))
-    if (missingFiles.every((one) => one.name !== name))
-      missingFiles.push({ name, reason: `it is not the deployed version. ${checkOut}` });
-  return { project, missingFiles };
 }

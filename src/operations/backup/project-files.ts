@@ -32,11 +32,12 @@ const scaffolded = [
 /**
  * Copies the files that `npm ci` and `pulumi up` read, except credentials and image archives, in their relative positions.
  * A missing file is reported, because the operator's working tree must not prevent a backup of the ledgers.
+ * @param stackFile the file whose content is saved as the stack file
  */
 export async function copyProjectFiles(
   stackRef: StackRef,
   settings: LoadedSettings,
-  target: string,
+  { target, stackFile }: Readonly<Record<"target" | "stackFile", string>>,
 ): Promise<Pick<Manifest, "project" | "missingFiles">> {
   const directory = programFolderOf(stackRef.folder);
   const contexts = requiredImages(settings).flatMap(({ build }) =>
@@ -88,7 +89,8 @@ export async function copyProjectFiles(
       if (kind === "symlink") await symlink(content, path);
       else await writeFile(path, content, { mode: kind === "executable" ? 0o755 : 0o644 });
     }
-  for (const path of files) await cp(path, copyOf(path), { dereference: true });
+  for (const path of files)
+    await cp(path === stackRef.file ? stackFile : path, copyOf(path), { dereference: true });
   await mkdir(copyOf(stackRef.folder), { recursive: true });
   await writeFile(copyOf(join(stackRef.folder, ".npmrc")), npmSettings(stackRef.folder));
   return { project: relative(root, stackRef.folder), missingFiles };

@@ -1,3 +1,4 @@
+import type { BackupSettings } from "../../config/backup-schema.js";
 import { type OperationRequest, operation } from "../operation.js";
 import { sizeText } from "../text/size.js";
 import { table } from "../text/table.js";
@@ -21,11 +22,15 @@ export function backupTable(backups: readonly RehearsedBackup[]): readonly strin
 
 /** Deletes the backups that the retention policy does not keep. A restore may be reading one of them. */
 export const pruneOperation = operation("backup prune", {
-  async observe({ stackRef, once }: OperationRequest) {
+  async observe(
+    { stackRef, once }: OperationRequest,
+    { retention }: Partial<Pick<BackupSettings, "retention">>,
+  ) {
     const store = await once("store", async () => {
       const { prune: own, ...settings } = (await openStore(stackRef)).settings;
       return storeOf({
         ...settings,
+        retention: retention ?? settings.retention,
         repository: own?.repository ?? settings.repository,
         key: own?.key ?? settings.key,
         env: { ...settings.env, ...own?.env },

@@ -206,7 +206,18 @@ const members: MemberLifecycle = {
 };
 
 /** Fabric's hooks for the generic commands. */
-export const fabricCommandHooks: CommandHooks = { key: "fabric", inspection, backup, partners, members };
+export const fabricCommandHooks: CommandHooks = {
+  key: "fabric",
+  inspection,
+  backup,
+  partners,
+  members,
+  async externalRevocations({ networks: { fabric } }) {
+    if (!fabric || organizationsOf(fabric).every(({ clientCas }) => !clientCas)) return undefined;
+    const { publishOperation } = await import("./publish-revocations.js");
+    return { kind: publishOperation.kind, plan: (request) => publishOperation.plan(request, "client CAs") };
+  },
+};
 
 /** Timeout for reading the stack outputs. */
 const outputSeconds = 60;

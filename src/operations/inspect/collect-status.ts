@@ -28,6 +28,7 @@ import { backupFindings } from "../backup/backup-records.js";
 import { quorumWithClient } from "../command-context.js";
 import type { CommandHooks, QuorumClients } from "../command-hooks.js";
 import { externalAccessFindings } from "../kubernetes/external-access.js";
+import { maintainFindings } from "../maintain/record.js";
 import { commandHooks, readQuorumClients } from "../networks.js";
 import { lostServices, unreplicatedText } from "../recovery/lost-services.js";
 import type { StackRef } from "../stack/stack-ref.js";
@@ -89,6 +90,7 @@ export function collectStatus(
           ...commandHooks.map(examine),
           operationsOf(plan).findings(services),
           state.then((known) => backupFindings(plan, stackRef, known, connections)),
+          maintainFindings({ plan, connections }),
           running.then((known) => notificationFindings(plan, known, runtime)),
           state.then(waitingFindings),
           status.then((known) => exportFindings({ plan, connections }, known)),

@@ -53,10 +53,10 @@ export interface SettingsSources {
   readonly file: string;
   /** The project's directory. Default: the nearest project above `file`. */
   readonly folder?: string;
-  /** Set if the stack file does not have the settings: those of the last update, and where they came from. */
+  /** Set if the stack file does not have valid settings: those of the last update, and where they came from. */
   readonly applied?: {
     readonly raw: StackFile["raw"];
-    readonly origin: "program" | "ESC environment" | "another file";
+    readonly origin: "program" | "ESC environment" | "another file" | "last update";
   };
   /** Set if the program may create machines: what the state has of them. */
   readonly machines?: KnownMachines;

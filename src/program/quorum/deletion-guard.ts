@@ -37,7 +37,7 @@ export class DeletionGuard {
     this.#network = network.id.apply(async (id) => {
       if (pulumi.runtime.isDryRun() || !pulumi.runtime.hasEngine()) return id;
       // A new network has had no ID when the update began.
-      if (!listeners.has(id)) publishUpdate(id, mode.operation);
+      if (!listeners.has(id)) publishUpdate(id, mode.runner);
       await serveDeletions(id, quorum, async (member) => {
         const phase = this.#phases.get(member.name);
         if (phase === "waiting")

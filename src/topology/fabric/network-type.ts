@@ -151,7 +151,9 @@ const fabricCertificates: CertificateRules = {
   renewal: (certificate) =>
     certificate.endsWith(" intermediate")
       ? "add a new CA to fabric.intermediateCas, then run npx consortium certs rotate-ca; see docs/guides/certificates.md"
-      : undefined,
+      : /^(tls)?ca(-\d+)?\.\S+$/.test(certificate)
+        ? "run npx consortium certs rotate-ca; see docs/guides/certificates.md"
+        : undefined,
   probeClient: (_networks, member) => exporterClient(member),
   lifetime: ({ networks: { fabric } }) => fabric?.certificates,
   exportables: ({ networks: { fabric } }) => (fabric ? exportableUsers(fabric) : []),

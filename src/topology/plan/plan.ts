@@ -9,6 +9,7 @@ import type { NetworkPart } from "../network-type.js";
 import { networkTypes, phases, traitsOf } from "../networks.js";
 import { overrideRules, overrideTarget } from "../rules/overrides.js";
 import { runRules } from "../rules/rule.js";
+import { maxBackupAgeMs } from "./backup-window.js";
 import type { Packages, StackBase, StackContext } from "./context.js";
 import { planFlows } from "./flows.js";
 import { planRegistry } from "./images/registry.js";
@@ -185,7 +186,7 @@ export function planStack(settings: StackSettings, { stack, packages = {} }: Pla
       sortedEntries(settings.servers ?? {}).map(([name]) => name),
     ),
     ...(networks.partners.length > 0 ? { partners: networks.partners } : {}),
-    ...(settings.backup ? { backup: { maxAgeMs: settings.backup.maxAge } } : {}),
+    ...(settings.backup ? { backup: { maxAgeMs: maxBackupAgeMs(settings.backup) } } : {}),
     thresholds: settings.thresholds,
     ...(monitored?.monitoring && { monitoring: monitored.monitoring }),
     networks: own,

@@ -102,8 +102,8 @@ export async function setBackupSecrets({ stack }: TestEnvironment, backend: Back
   };
 }
 
-/** Follows "Set up" in docs/guides/backup.md. */
-async function setUp(
+/** Adds backups to the stack file, for the next update. */
+export async function configureBackups(
   { testEnv, findings }: Pick<ScenarioContext, "testEnv" | "findings">,
   backend: BackupServer,
 ): Promise<void> {
@@ -112,6 +112,14 @@ async function setUp(
   await addArchive(testEnv, "restic");
   await prepareNodes(testEnv);
   await testEnv.configurePermanently((edited) => Object.assign(edited, { "consortium:backup": backup }));
+}
+
+/** Follows "Set up" in docs/guides/backup.md. */
+async function setUp(
+  { testEnv, findings }: Pick<ScenarioContext, "testEnv" | "findings">,
+  backend: BackupServer,
+): Promise<void> {
+  await configureBackups({ testEnv, findings }, backend);
   const before = await running(testEnv);
   await testEnv.up();
   findings.expect(isDeepStrictEqual(before, await running(testEnv)), "enabling backups replaced containers");

@@ -110,13 +110,23 @@ export async function addMonitoringImages({ testEnv, findings }: Stage) {
   for (const { name } of monitoringImages) await addArchive(testEnv, name);
 }
 
-async function enable(stage: Stage, server: string, { url, config }: AlertReceiver): Promise<void> {
-  const { testEnv, findings } = stage;
+/** Adds monitoring to the stack file, for the next update. */
+export async function configureMonitoring(
+  stage: Stage,
+  server: string,
+  { config }: AlertReceiver,
+): Promise<void> {
   await addMonitoringImages(stage);
-  const secret = await setAlertmanagerConfig(testEnv, config);
-  await testEnv.configurePermanently((config) =>
-    Object.assign(config, { "consortium:monitoring": { ...secret, server } }),
+  const secret = await setAlertmanagerConfig(stage.testEnv, config);
+  await stage.testEnv.configurePermanently((edited) =>
+    Object.assign(edited, { "consortium:monitoring": { ...secret, server } }),
   );
+}
+
+async function enable(stage: Stage, server: string, receiver: AlertReceiver): Promise<void> {
+  const { testEnv, findings } = stage;
+  const { url } = receiver;
+  await configureMonitoring(stage, server, receiver);
   const before = await testEnv.containers();
   const { text: printed } = await testEnv.up();
   const after = await testEnv.containers();

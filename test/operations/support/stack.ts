@@ -237,7 +237,7 @@ export class FakeStack {
     const status = storedStatus(this.resources);
     const mode = readMode(status, acceptedIn("dev", acceptance));
     refuseUnfinishedOperation(status, mode);
-    this.mode = mode.operation;
+    this.mode = mode.runner;
     this.accepted = mode.accepted;
     const isForVolumes = this.mode?.scope === "volumes";
     expect(args.includes("--target")).toBe(isForVolumes);

@@ -2,10 +2,13 @@ import { networkTypes } from "../../networks.js";
 import { defaultLifetime, type Lifetime } from "../../plan/model/lifetime.js";
 import type { Drift } from "./types.js";
 
-/** Returns how many days before expiry a warning starts. This is half the renewal window, or 30 days by default. */
+/** A CA's rotation has three updates, and may need new bundles and other owners' signatures for each. */
+const manualWarningDays = 90;
+
+/** Returns how many days before expiry a warning starts. For a leaf, that is half the renewal window: 30 days by default. */
 export function warningDays(name: string, lifetime: Lifetime): number {
   const renewedManually = networkTypes.some((network) => network.certificates?.renewal(name) !== undefined);
-  return (renewedManually ? defaultLifetime : lifetime).renewBeforeHours / 2 / 24;
+  return renewedManually ? manualWarningDays : lifetime.renewBeforeHours / 2 / 24;
 }
 
 /** Returns the instructions for renewing a certificate. @param name as in the stack output */

@@ -151,9 +151,17 @@ export const commonAlarms = {
       "the scheduled backup failed or did not run, or none was created since the set-up, a restore, or a change of keys or revocations",
     action: "run npx consortium backup create, and check the schedule",
   },
+  "maintain-failed": {
+    cause: "a step of the latest scheduled run has failed, or has found something that needs a person",
+    action: "run npx consortium maintain, and follow what it prints",
+  },
+  "maintain-overdue": {
+    cause: "nothing runs npx consortium maintain every day, so the certificates will expire",
+    action: "follow docs/guides/schedule.md, or read the log of the scheduled job",
+  },
   "certificate-expiry": {
     cause: "a certificate expires soon, or has expired; nodes and clients then refuse the connection",
-    action: "run pulumi up. If that does not renew it, follow docs/guides/certificates.md",
+    action: "run npx consortium maintain. If that does not renew it, follow docs/guides/certificates.md",
   },
   "export-expiry": {
     cause:

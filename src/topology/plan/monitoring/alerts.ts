@@ -3,10 +3,11 @@
 import { actionFor } from "../../health/status/alarms.js";
 import { alarms, networkStatusRules } from "../../health/status/evaluate.js";
 import type { Plan } from "../model/plan.js";
+import { maintainMaxAgeMs } from "./signals.js";
 import type { AlertRule, Panel } from "./types.js";
 
 /** What the rules and panels depend on. */
-export interface AlertSubject extends Pick<Plan, "stack" | "backup" | "networks" | "thresholds"> {
+export interface AlertSubject extends Pick<Plan, "stack" | "tier" | "backup" | "networks" | "thresholds"> {
   readonly runbookUrl: string;
   /** Set on a cluster, whose kubelets report the volumes, and whose own rules cover its nodes. */
   readonly namespace?: string | undefined;
@@ -15,6 +16,7 @@ export interface AlertSubject extends Pick<Plan, "stack" | "backup" | "networks"
 /** Returns the subject of a plan's rules. */
 export function alertSubjectOf({
   stack,
+  tier,
   backup,
   networks,
   cluster,
@@ -24,6 +26,7 @@ export function alertSubjectOf({
   const runbookUrl = monitoring?.runbookUrl ?? "";
   return {
     stack,
+    tier,
     ...(backup && { backup }),
     networks,
     thresholds,
@@ -269,6 +272,24 @@ export function alertRules(subject: AlertSubject): AlertRule[] {
           ),
         ]
       : []),
+    rule(
+      "maintain-failed",
+      "warning",
+      "0s",
+      "the step {{ $labels.step }} of maintain needs a person",
+      `consortium_maintain_attention${health} == 1`,
+    ),
+    ...(subject.tier === "trial"
+      ? []
+      : [
+          rule(
+            "maintain-overdue",
+            "warning",
+            "1m",
+            "maintain has not run for {{ $value | humanizeDuration }}",
+            `time() - consortium_maintain_timestamp_seconds${health} > ${maintainMaxAgeMs / 1000}`,
+          ),
+        ]),
     ...networkStatusRules.flatMap(
       (kind) => kind.monitoring?.(subject.networks, { own, health, unlessPlanned })?.alerts ?? [],
     ),

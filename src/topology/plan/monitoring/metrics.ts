@@ -6,7 +6,7 @@ import { isBroken, isUnconfirmed, isUp } from "../../health/quorum/health.js";
 import { unmetQuorumConditions } from "../../health/quorum/in-sync.js";
 import type { Health, Heights, MemberProbeResult, Quorum, QuorumRules } from "../../health/quorum/rules.js";
 import type { Fault } from "../model/channel.js";
-import { maintenanceMs, signalName } from "./signals.js";
+import { maintainSteps, maintenanceMs, signalName } from "./signals.js";
 import type { EnforcedTrust, TrustByLedger } from "./trust.js";
 import { compareTrust } from "./trust.js";
 import type { ExporterReport, MonitoredCertificate, MonitoredNetwork, ServiceLabels } from "./types.js";
@@ -36,6 +36,9 @@ const help = {
   export_expiry_timestamp_seconds: "When the certificate of the identity's newest export expires",
   export_warning_timestamp_seconds: "When the identity should have been exported again",
   backup_timestamp_seconds: "The start of the latest backup; if there is none, of the exporter",
+  maintain_timestamp_seconds:
+    "The end of the latest run of maintain; if there is none, the start of the exporter",
+  maintain_attention: "Whether this step of the latest run of maintain needs a person",
 } as const;
 
 type Sample = readonly [
@@ -162,7 +165,7 @@ export function networkMetrics(
     samples.push(...trustSamples(labels, readings.trust, report?.services[name]?.trust));
   samples.push(...exportSamples(readings));
   for (const pair of readings.disagreements) samples.push(["ledger_validation_differs", pair, true]);
-  samples.push(...certificates.flatMap(certificateSamples), backupSample(readings));
+  samples.push(...certificates.flatMap(certificateSamples), ...scheduleSamples(readings));
   return exposition(samples);
 }
 
@@ -228,13 +231,28 @@ function certificateSamples({ name: certificate, expiresMs, warnsMs }: Monitored
   ];
 }
 
-function backupSample({ reports, startedMs, nowMs }: Readings): Sample {
-  const backups = [...reports.values()]
-    .map(({ signals }) => numberIn(signals[signalName.backup]))
-    .filter((time) => time <= nowMs + skewMs)
-    .sort((a, b) => a - b);
-  // The lower median, so that one server cannot claim a backup.
-  return ["backup_timestamp_seconds", {}, (backups[(backups.length - 1) >> 1] ?? startedMs) / 1000];
+function scheduleSamples({ reports, startedMs, nowMs }: Readings): Sample[] {
+  const timesOf = (signal: string) =>
+    [...reports.values()]
+      .map(({ signals }) => numberIn(signals[signal]))
+      .filter((time) => time <= nowMs + skewMs)
+      .sort((a, b) => a - b);
+  // The lower median, so that one server cannot claim a backup or a run.
+  const secondsOf = (times: readonly number[]) => (times[(times.length - 1) >> 1] ?? startedMs) / 1000;
+  const runs = timesOf(signalName.maintain);
+  // A server that was off still has the result of an earlier run.
+  const isOfLatestRun = (time: number) => time === runs.at(-1);
+  return [
+    ["backup_timestamp_seconds", {}, secondsOf(timesOf(signalName.backup))],
+    ["maintain_timestamp_seconds", {}, secondsOf(runs)],
+    ...maintainSteps.map(
+      (step): Sample => [
+        "maintain_attention",
+        { step },
+        timesOf(signalName.attention(step)).some(isOfLatestRun),
+      ],
+    ),
+  ];
 }
 
 function trustSamples(labels: ServiceLabels, enforced: Readings["trust"], reported: unknown): Sample[] {

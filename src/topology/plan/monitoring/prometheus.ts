@@ -3,6 +3,7 @@
 import { stringify } from "yaml";
 import { limitsFor } from "../../../config/tiers.js";
 import { endpoint } from "../../../runtime/endpoint.js";
+import { maxBackupAgeMs } from "../backup-window.js";
 import { dataVolume, type StackBase } from "../context.js";
 import type { Networks } from "../model/plan.js";
 import type { PlannedService, ReadyCheck } from "../model/service.js";
@@ -105,7 +106,7 @@ export function prometheusServices(
     alerting: { alertmanagers: [{ static_configs: [{ targets: [alertsAt] }] }] },
     scrape_configs: [scrapeConfig(stack, targets, client.paths)],
   };
-  const backup = settings.backup && { backup: { maxAgeMs: settings.backup.maxAge } };
+  const backup = settings.backup && { backup: { maxAgeMs: maxBackupAgeMs(settings.backup) } };
   const { receiverCa } = context.packages;
   const ca = receiverCa === undefined ? undefined : textFile("receiver-ca.crt", receiverCa);
   const sizeMiB = Math.floor(0.8 * limitsFor(context.tier, "prometheus").diskMiB);
@@ -136,7 +137,14 @@ export function prometheusServices(
         textFile(
           "rules.yml",
           stringify(
-            ruleGroupsOf({ stack, ...backup, networks, runbookUrl, thresholds: settings.thresholds }),
+            ruleGroupsOf({
+              stack,
+              tier: settings.tier,
+              ...backup,
+              networks,
+              runbookUrl,
+              thresholds: settings.thresholds,
+            }),
             { lineWidth: 0 },
           ),
         ),

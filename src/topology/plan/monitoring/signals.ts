@@ -6,13 +6,33 @@
 /** The longest that planned work silences a service, which is the longest that a backup keeps it stopped. */
 export const maintenanceMs = 600_000;
 
+/** The steps of `maintain`, in order. */
+export const maintainSteps = [
+  "signers",
+  "revocations",
+  "renewal",
+  "backup",
+  "prune",
+  "rehearsal",
+  "expiry",
+] as const;
+
+export type MaintainStep = (typeof maintainSteps)[number];
+
+/** `maintain` runs daily, and one missed run needs no person. */
+export const maintainMaxAgeMs = 50 * 3_600_000;
+
 /** The prefix of each signal's file or key. */
 export const signalPrefix = "monitoring.";
 
-/** The names of the signals. Each holds a time in ms since 1970. */
+/** The names of the signals. Each holds a time in ms since 1970, or 0. */
 export const signalName = {
   /** The start of the latest backup. */
   backup: `${signalPrefix}backup`,
+  /** The end of the latest run of `maintain`. */
+  maintain: `${signalPrefix}maintain`,
+  /** The same, if this step of that run needs a person. */
+  attention: (step: MaintainStep) => `${signalPrefix}maintain.${step}`,
   /** Until when a service may be down, while its quorum must keep working. */
   maintenance: (service: string) => `${signalPrefix}maintenance.${service}`,
   /** Until when a service may be down, even if that stops its quorum. */
