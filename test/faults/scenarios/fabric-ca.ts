@@ -1,6 +1,8 @@
+import { once } from "node:events";
 import { mkdtemp, readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import { connect } from "node:tls";
 import { isDeepStrictEqual } from "node:util";
 import { downHosts } from "../../../dev/lab/down.js";
 import { up as labUp } from "../../../dev/lab/hosts.js";
@@ -8,6 +10,7 @@ import type { ListedBackup } from "../../../src/operations/backup/catalog.js";
 import { inParallel } from "../../../src/runtime/in-parallel.js";
 import { run } from "../../../src/runtime/process.js";
 import { onHost } from "../../e2e/support/hosts.js";
+import { withAccepted } from "../../support/accepted.js";
 import { fabricCaPrograms } from "../../support/fabric-ca.js";
 import { documented } from "../../support/guides.js";
 import { GatewayPeer, peersOf } from "../../support/load/gateway-peer.js";
@@ -37,6 +40,14 @@ async function application({ testEnv: { stack } }: ScenarioContext) {
   await client("enroll");
   return {
     client,
+    async serverSerial(): Promise<string> {
+      const { hostname: host, port } = new URL(url);
+      const socket = connect({ host, port: Number(port), ca: await readFile(join(home, "ca/tlsca.pem")) });
+      await once(socket, "secureConnect");
+      const { serialNumber } = socket.getPeerCertificate();
+      socket.destroy();
+      return serialNumber;
+    },
     register: (name: string) => client(`register --id.name ${name} --id.secret secret-${name}`),
     async enroll(name: string): Promise<Credentials> {
       const msp = await mkdtemp(join(directory, `${name}-`));
@@ -103,6 +114,32 @@ async function enrollAndRevoke(stage: ScenarioContext, count: number) {
 
 type Enrolled = Awaited<ReturnType<typeof enrollAndRevoke>>;
 
+/** Runs `maintain`, which must do this step, and fail none. */
+async function maintain({ testEnv, findings }: ScenarioContext, expected: string): Promise<void> {
+  const begun = Date.now();
+  const { code, stdout, stderr } = await testEnv.stack.tryConsortium("maintain", "--yes");
+  const { steps = [] } = JSON.parse(stdout || "{}") as { steps?: Record<"step" | "result", string>[] };
+  const done = steps.filter(({ result }) => result === "done").map(({ step }) => step);
+  findings.note(`maintain in ${secondsSince(begun)} s: ${done.join(", ")}`);
+  findings.expect(code === 0 && done.includes(expected), `maintain: exit status ${code}\n${stdout}${stderr}`);
+}
+
+/** Lets `maintain` renew the CA's TLS certificate, which the application's bundle must still verify. */
+async function renew(stage: ScenarioContext, { app, revoked }: Enrolled): Promise<void> {
+  const { testEnv, findings } = stage;
+  await testEnv.configurePermanently(({ "consortium:fabric": fabric }) => {
+    fabric.certificates = { duration: "120m", renewBefore: "119m" };
+  });
+  await testEnv.up();
+  const before = await app.serverSerial();
+  await sleep(60_000);
+  await maintain(stage, "renewal");
+  findings.expect((await app.serverSerial()) !== before, "the CA presents its earlier certificate");
+  findings.expectOutput(await app.enroll("user0").then(() => "enrolled", String), "Authentication failure");
+  await expectCommits(stage, revoked, "access denied");
+  await expectCommits(stage, [await app.enroll("user2")], "committed");
+}
+
 /** No update and no drift may follow from a publication. */
 async function expectPublished(stage: ScenarioContext, { revoked, others }: Enrolled): Promise<void> {
   const { testEnv, findings } = stage;
@@ -147,7 +184,7 @@ async function restore(stage: ScenarioContext, { app, backup, revoked }: Enrolle
 export const fabricCaRestored: Scenario = {
   name: "fabric-ca",
   title:
-    "500 users enroll at the stack's Fabric CA, and two are revoked; its server is lost, and restored from an older backup; a channel is added",
+    "500 users enroll at the stack's Fabric CA, and two are revoked; its server is lost, and restored from an older backup; a channel is added; the certificates are renewed",
   holds:
     "maintain restarts nothing to publish the revocations; the revoked users can neither commit nor enroll again",
   starts: "nothing",
@@ -178,9 +215,7 @@ export const fabricCaRestored: Scenario = {
         );
       const before = await starts();
       // No backup is due, which would restart nodes.
-      const { code, stdout, stderr } = await stack.tryConsortium("maintain", "--yes");
-      findings.note(`maintain: ${stdout.slice(stdout.lastIndexOf("STEP")).replace(/\s+/g, " ")}`);
-      findings.expect(code === 0, `maintain: exit status ${code}\n${stdout}${stderr}`);
+      await maintain(stage, "revocations");
       findings.expect(isDeepStrictEqual(before, await starts()), "maintain has restarted a container");
       await expectPublished(stage, enrolled);
 
@@ -200,14 +235,17 @@ export const fabricCaRestored: Scenario = {
       await testEnv.configurePermanently(({ "consortium:fabric": fabric }) => {
         fabric.channels = { ...fabric.channels, later: { organizations: ["Org1"] } };
       });
+      // The only peer restarts to join a channel that has revocations.
+      await withAccepted(stack.name, ["outage"], () => testEnv.up());
+      await expectAccess(stage, enrolled.revoked, ["later"], "denied", false);
+      await expectAccess(stage, enrolled.others.slice(0, 1), ["later"], "granted", false);
       await withMonitoring(stage, "s1", async () => {
-        await expectAccess(stage, enrolled.revoked, ["later"], "denied", false);
-        await expectAccess(stage, enrolled.others.slice(0, 1), ["later"], "granted", false);
         for (const metric of ["consortium_service_up", "api_request_count"]) {
           const values = await queryPrometheus(testEnv, `${metric}{service="${service}"} > 0`);
           findings.expect(values.length > 0, `Prometheus lacks ${metric} of the CA`);
         }
       });
+      await renew(stage, enrolled);
     });
   },
 };
