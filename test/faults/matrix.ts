@@ -50,6 +50,7 @@ const features: Readonly<Record<string, readonly Cell[]>> = {
     ["manual"],
     ["wefe-backup"],
   ],
+  "Renew with `maintain`": [["compressed-year"], [], [], ["kubernetes-maintained"], [], [], []],
   "Renew expired certificates": [
     ["expired-with-lost-disk"],
     ["kafka-expired"],

@@ -83,12 +83,10 @@ const neverRun: MaintainRecord = { timeMs: 0, attention: [], prunedMs: 0, rehear
 async function runSteps(given: Run): Promise<Outcome> {
   const { stackRef, plan, show, isDryRun } = given;
   let { state } = given;
-  const run: StepContext["run"] = async (operation, args, veto) => {
+  const run: StepContext["run"] = async (operation, args) => {
     const own = { ...stackRef, cache: new StateCache() };
     return withCommandContext(own, plan, async (context) => {
       const planned = await planOperation(operation, args, { stackRef: own, context, options: {}, show });
-      const vetoed = await veto?.(Object(planned.report));
-      if (vetoed) return vetoed;
       if (!planned.change) return planned.status ? resultOf(planned) : { result: "not due" };
       if (isDryRun) return { result: "due" };
       const outcome = await applyChange(planned.change, operation.kind, { stackRef: own, context });

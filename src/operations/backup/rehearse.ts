@@ -40,7 +40,6 @@ export const rehearseOperation = operation("backup rehearse", {
     if (rehearsals.length === 0)
       throw new Refused(
         "this stack cannot be rehearsed; see docs/guides/backup.md. Run npx consortium backup verify --chain",
-        { isUnsupported: true },
       );
     const run = await openRestore(request, id);
     const steps: Step[] = [];

@@ -6,6 +6,7 @@ import type { ConnectionPool } from "../../runtime/connection-pool.js";
 import type { StateExport } from "../../state/export.js";
 import { entryOf } from "../../state/journal.js";
 import { statusIn } from "../../state/status.js";
+import { indispensableInBackup } from "../../topology/health/backup-outage.js";
 import { certificateDrift } from "../../topology/health/drift/certificates.js";
 import { leafLifetime } from "../../topology/networks.js";
 import { isInWindow } from "../../topology/plan/backup-window.js";
@@ -32,9 +33,6 @@ export interface StepResult {
   readonly problems?: readonly string[];
 }
 
-/** Returns the result of a step that does not apply its planned operation, or undefined to apply it. */
-type Veto = (report: Readonly<Record<string, unknown>>) => Promise<StepResult | undefined>;
-
 /** What a step works with. */
 export interface StepContext {
   readonly stackRef: StackRef;
@@ -48,7 +46,7 @@ export interface StepContext {
   readonly isDryRun: boolean;
   show(text: string): void;
   /** Plans an operation, and applies it unless this is a dry run. */
-  run<Args, Facts>(operation: Operation<Args, Facts>, args: Args, veto?: Veto): Promise<StepResult>;
+  run<Args, Facts>(operation: Operation<Args, Facts>, args: Args): Promise<StepResult>;
 }
 
 export type Step = (context: StepContext) => Promise<StepResult>;
@@ -110,14 +108,12 @@ const backup: Step = async (context) => {
     return skip(`this run is outside backup.window. Run ${create}, and check the time of the schedule`);
   // A run that is repeated after a failure stops no node again.
   if ((await lacksBackup(Math.min(hourMs, maxAgeMs / 2))).length === 0) return notDue;
-  return run(backupOperation, {}, async ({ warnings }) => {
-    const [outage] = [warnings ?? []].flat();
-    return outage && !schedule.window
-      ? skip(
-          `a backup interrupts applications (${outage}). Set backup.window and run pulumi up, or run ${create}`,
-        )
-      : undefined;
-  });
+  const stopped = schedule.window ? [] : indispensableInBackup(plan);
+  return stopped.length > 0
+    ? skip(
+        `applications cannot commit while a backup stops ${stopped.join(", ")}. Set backup.window and run pulumi up, or run ${create}`,
+      )
+    : run(backupOperation, {});
 };
 
 const prune: Step = async (context) => {
@@ -134,9 +130,7 @@ const rehearsal: Step = async (context) => {
   // The step `backup` has reported that there is none.
   const ofAnyAge = { ...plan, backup: { maxAgeMs: Number.MAX_SAFE_INTEGER } };
   if ((await backupFindings(ofAnyAge, stackRef, undefined, connections)).length > 0) return notDue;
-  return run(rehearseOperation, { id: "latest" }, async ({ isUnsupported }) =>
-    isUnsupported ? notDue : undefined,
-  );
+  return run(rehearseOperation, { id: "latest" });
 };
 
 /** Reports what no run can renew, what a renewal has missed for too long, and what applications hold. */
