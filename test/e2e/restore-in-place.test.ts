@@ -26,7 +26,7 @@ test("a rollback returns every volume of the network with its markers, also if e
   const ledger = `${id}-ledger`;
   const other = `${id}-other`;
   const file = (volume: string) => `"$(${volumeDirectory(volume)})/.block"`;
-  const { bootstrapMarkers } = storedPaths("test", root);
+  const { bootstrapMarkers, signals } = storedPaths("test", root);
   shell(`mkdir -p ${root}/${disk} ${bootstrapMarkers}; touch ${bootstrapMarkers}/orderers.json
     ${createCopyVolume("test", id)} -o type=none -o o=bind -o device=${root}/${disk} ${disk}
     ${createCopyVolume("test", id)} ${ledger}
@@ -35,7 +35,9 @@ test("a rollback returns every volume of the network with its markers, also if e
   expect(shell(scripts.list)).toBe("");
 
   fillRegistry();
+  shell(`mkdir ${signals}; touch ${signals}/monitoring.backup ${signals}/monitoring.export.Ann`);
   twice("setAside", "discard");
+  expect(shell(`ls ${signals}`)).toBe("monitoring.export.Ann");
   expect(shell(list).split("\n")).toEqual([
     `${disk}-before-restore`,
     `${ledger}-before-restore`,

@@ -19,7 +19,7 @@ const suffix = "-before-restore";
  * @param root prefix of the stack's directory: "" on a server
  */
 export function inPlaceScripts(stack: string, network: string, rebuilt: readonly string[], root = "") {
-  const { directory, bootstrapMarkers, volumeMarkers } = storedPaths(stack, root);
+  const { directory, bootstrapMarkers, volumeMarkers, signals } = storedPaths(stack, root);
   const filter = `--filter ${quote(`label=${labelKey.network}=${network}`)}`;
   const script = (...lines: string[]) => `set -eu
 command -v docker >/dev/null || exit 0
@@ -62,7 +62,7 @@ ${lines.join("\n")}
       `nets=$(docker network ls -q ${filter}); [ -z "$nets" ] || docker network rm $nets`,
       `for v in $current; do ${removeVolume("")}; done`,
       `[ ! -d ${quote(directory)} ] || find ${quote(directory)} -mindepth 1 -maxdepth 1 ! -name owner ! -name markers ! -name '*lease*' ! -name events.jsonl ! -name journal.json ! -name revocations.json ! -name signals ! -name '*${suffix}' -exec rm -rf {} +`,
-      `[ ! -d ${quote(`${directory}/signals`)} ] || find ${quote(`${directory}/signals`)} -mindepth 1 ! -name '${exportPrefix}*' -delete`,
+      `[ ! -d ${quote(signals)} ] || find ${quote(signals)} -mindepth 1 ! -name '${exportPrefix}*' -delete`,
     ),
   };
 }
