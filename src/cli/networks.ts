@@ -7,7 +7,7 @@ import type {
   PartnerExtension,
   Verifier,
 } from "./command-extension.js";
-import { fabricCertificateCommands } from "./fabric/certs.js";
+import { clientCaPublication, fabricCertificateCommands } from "./fabric/certs.js";
 import { fabricCertificates } from "./fabric/certs-rotate.js";
 import { chaincode } from "./fabric/chaincode.js";
 import { fabricInitializer } from "./fabric/init.js";
@@ -55,6 +55,9 @@ export const partnerCommands: readonly AnyCommand[] = [channel, proposal];
 
 /** Network-specific subcommands of `certs`. */
 export const certificateCommands = fabricCertificateCommands;
+
+/** The step `revocations` of `maintain`. */
+export const dailyPublication = clientCaPublication;
 
 /** Network-specific commands that act as a client. */
 export const clientCommands: readonly AnyCommand[] = [chaincode, shell];

@@ -14,7 +14,6 @@ import type { StatusFinding } from "../topology/health/status/report.js";
 import type { Plan } from "../topology/plan/model/plan.js";
 import type { PlannedQuorum } from "../topology/plan/model/quorum.js";
 import type { PlannedService } from "../topology/plan/model/service.js";
-import type { Operation } from "./operation.js";
 import type { StackRef } from "./stack/stack-ref.js";
 
 /** Client certificates for members of quorums that require one, by the kind of quorum. */
@@ -104,8 +103,6 @@ export interface CommandHooks {
   readonly backup: Backupable;
   readonly partners: SharedWithPartners;
   readonly members?: MemberLifecycle;
-  /** Returns the operation that publishes what CAs outside the state have revoked. Undefined if there are none. */
-  externalRevocations?(plan: Plan): Promise<Operation<undefined> | undefined>;
 }
 
 /** What `status` inspects. */

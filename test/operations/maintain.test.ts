@@ -2,6 +2,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { describe, expect, test, vi } from "vitest";
 import { parse, stringify } from "yaml";
 import * as networks from "../../src/actions/networks.js";
+import * as cli from "../../src/cli/networks.js";
 import { loadStack, readStackFile } from "../../src/config/load.js";
 import * as projectFiles from "../../src/operations/backup/project-files.js";
 import * as labelled from "../../src/operations/inspect/labelled.js";
@@ -160,6 +161,14 @@ describe("a renewal", () => {
     stack.resources.push(storedJournal("renewal", "update", { facts: "d1", update }));
     expect(await maintain(stack)).toMatchObject({ status: 0, renewal: "done" });
     expect(stack.effects.matching(/^(pulumi|up)/)).toEqual(["pulumi cancel", "pulumi refresh", "up"]);
+  });
+
+  test("is not delayed by a client CA that fails", async () => {
+    const stack = deploy(new FakeStack());
+    makeDue(stack);
+    const plan = () => Promise.reject(new Error("the CA is unreachable"));
+    vi.spyOn(cli, "dailyPublication").mockReturnValue({ kind: "certs publish", plan });
+    expect(await maintain(stack)).toMatchObject({ status: 1, revocations: "failed", renewal: "done" });
   });
 
   test("is not delayed by a signer that fails", async () => {

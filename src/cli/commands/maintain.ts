@@ -14,6 +14,7 @@ import { messageOf } from "../../runtime/ssh/errors.js";
 import { statusIn } from "../../state/status.js";
 import { type MaintainStep, maintainSteps } from "../../topology/plan/monitoring/signals.js";
 import type { CliCommand } from "../command.js";
+import { dailyPublication } from "../networks.js";
 import { applyChange, withCommandContext } from "../runner.js";
 
 export const maintain: CliCommand = {
@@ -53,7 +54,14 @@ Exit status:
       };
     const apply = () =>
       ConnectionPool.during(
-        (connections) => runSteps({ ...deployed, connections, show, isDryRun: options.dryRun === true }),
+        (connections) =>
+          runSteps({
+            ...deployed,
+            publication: dailyPublication(deployed.plan),
+            connections,
+            show,
+            isDryRun: options.dryRun === true,
+          }),
         failFast,
       );
     return options.dryRun ? apply() : { change: { audit: {}, apply } };

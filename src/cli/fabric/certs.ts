@@ -1,5 +1,8 @@
 import { publishOperation } from "../../operations/fabric/publish-revocations.js";
+import type { Operation } from "../../operations/operation.js";
 import { planOperation } from "../../operations/runner.js";
+import { organizationsOf } from "../../topology/fabric/changes/pki/rotation.js";
+import type { Plan } from "../../topology/plan/model/plan.js";
 import type { CliCommand, ParentCommand } from "../command.js";
 import { fromOption } from "../command-extension.js";
 import { readInventory } from "./certs-inventory.js";
@@ -83,3 +86,9 @@ const publish: CliCommand<object> = {
 };
 
 export const fabricCertificateCommands: ParentCommand["subcommands"] = [revoke, publish];
+
+/** Returns the operation that publishes what the deployed client CAs have revoked. Undefined if there are none. */
+export function clientCaPublication({ networks: { fabric } }: Plan): Operation<undefined> | undefined {
+  if (!fabric || organizationsOf(fabric).every(({ clientCas }) => !clientCas)) return undefined;
+  return { kind: publishOperation.kind, plan: (request) => publishOperation.plan(request, "client CAs") };
+}

@@ -212,11 +212,6 @@ export const fabricCommandHooks: CommandHooks = {
   backup,
   partners,
   members,
-  async externalRevocations({ networks: { fabric } }) {
-    if (!fabric || organizationsOf(fabric).every(({ clientCas }) => !clientCas)) return undefined;
-    const { publishOperation } = await import("./publish-revocations.js");
-    return { kind: publishOperation.kind, plan: (request) => publishOperation.plan(request, "client CAs") };
-  },
 };
 
 /** Timeout for reading the stack outputs. */

@@ -17,7 +17,6 @@ import { backupOperation } from "../backup/create.js";
 import { pruneOperation } from "../backup/prune.js";
 import { rehearseOperation } from "../backup/rehearse.js";
 import { outdatedExports, replicateExports } from "../inspect/exports.js";
-import { commandHooks } from "../networks.js";
 import { cliCommand, type Operation } from "../operation.js";
 import type { Outcome } from "../outcome.js";
 import { recoverUpdateOperation } from "../recovery/recover-update.js";
@@ -43,6 +42,8 @@ export interface StepContext {
   readonly record: MaintainRecord;
   /** The common names of the CAs whose signers cannot sign. */
   readonly unavailable: string[];
+  /** Publishes what CAs outside the state have revoked. Undefined if there are none. */
+  readonly publication: Operation<undefined> | undefined;
   readonly isDryRun: boolean;
   show(text: string): void;
   /** Plans an operation, and applies it unless this is a dry run. */
@@ -75,12 +76,8 @@ const signers: Step = async ({ plan, state, unavailable }) => {
   return { result: problems.length > 0 ? "failed" : "done", problems };
 };
 
-const revocations: Step = async ({ plan, state, run }) => {
-  if (isHibernated(state)) return notDue;
-  const operations = await Promise.all(commandHooks.map((hooks) => hooks.externalRevocations?.(plan)));
-  const operation = operations.find(Boolean);
-  return operation ? run(operation, undefined) : notDue;
-};
+const revocations: Step = async ({ publication, state, run }) =>
+  publication && !isHibernated(state) ? run(publication, undefined) : notDue;
 
 const renewal: Step = async ({ state, unavailable, run }) => {
   const status = statusIn(state);
@@ -96,7 +93,7 @@ const backup: Step = async (context) => {
   if (!schedule || !plan.backup) return notDue;
   const lacksBackup = async (maxAgeMs: number) =>
     (await backupFindings({ ...plan, backup: { maxAgeMs } }, stackRef, state, connections)).map(
-      ({ subject, message }) => `${subject}: ${message}`,
+      ({ subject, message }) => (subject === "backup" ? message : `${subject}: ${message}`),
     );
   const { maxAgeMs } = plan.backup;
   const skip = async (remedy: string): Promise<StepResult> => {
