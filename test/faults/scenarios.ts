@@ -31,7 +31,7 @@ import { diskFull } from "./scenarios/disk-full.js";
 import { brokerDisksLost, raftOrdererMoved, serverReplaced } from "./scenarios/disk-lost.js";
 import { localRepairs, releaseFailed } from "./scenarios/drills.js";
 import { expiredWithLostDisk, kafkaExpired, podsExpired } from "./scenarios/expired.js";
-import { fabricCaInPod, fabricCaRestored } from "./scenarios/fabric-ca.js";
+import { fabricCaChanged, fabricCaInPod, fabricCaRestored } from "./scenarios/fabric-ca.js";
 import { killFirstUp, setUpKilled } from "./scenarios/kill-first-up.js";
 import { alarmsRaised } from "./scenarios/kubernetes/alarms.js";
 import { imagesChanged, kafkaInPods } from "./scenarios/kubernetes/changed.js";
@@ -127,6 +127,7 @@ export const scenarios: readonly Scenario[] = [
   ownRoot,
   signer,
   fabricCaRestored,
+  fabricCaChanged,
   fabricCaInPod,
   bftChanged,
   fabricUpgraded,

@@ -125,7 +125,10 @@ async function maintain({ testEnv, findings }: ScenarioContext, expected: string
 }
 
 /** Lets `maintain` renew the CA's TLS certificate, which the application's bundle must still verify. */
-async function renew(stage: ScenarioContext, { app, revoked }: Enrolled): Promise<void> {
+async function renew(
+  stage: ScenarioContext,
+  { app, revoked }: Pick<Enrolled, "app" | "revoked">,
+): Promise<void> {
   const { testEnv, findings } = stage;
   await testEnv.configurePermanently(({ "consortium:fabric": fabric }) => {
     fabric.certificates = { duration: "120m", renewBefore: "119m" };
@@ -137,7 +140,7 @@ async function renew(stage: ScenarioContext, { app, revoked }: Enrolled): Promis
   findings.expect((await app.serverSerial()) !== before, "the CA presents its earlier certificate");
   findings.expectOutput(await app.enroll("user0").then(() => "enrolled", String), "Authentication failure");
   await expectCommits(stage, revoked, "access denied");
-  await expectCommits(stage, [await app.enroll("user2")], "committed");
+  await expectCommits(stage, [await app.enroll("user1")], "committed");
 }
 
 /** No update and no drift may follow from a publication. */
@@ -184,7 +187,7 @@ async function restore(stage: ScenarioContext, { app, backup, revoked }: Enrolle
 export const fabricCaRestored: Scenario = {
   name: "fabric-ca",
   title:
-    "500 users enroll at the stack's Fabric CA, and two are revoked; its server is lost, and restored from an older backup; a channel is added; the certificates are renewed",
+    "500 users enroll at the stack's Fabric CA, and two are revoked; its server is lost, and restored from an older backup",
   holds:
     "maintain restarts nothing to publish the revocations; the revoked users can neither commit nor enroll again",
   starts: "nothing",
@@ -198,10 +201,6 @@ export const fabricCaRestored: Scenario = {
     );
     await testEnv.up();
     await withBackups(stage, async () => {
-      await testEnv.configurePermanently((config) =>
-        Object.assign(config["consortium:backup"] ?? {}, { retention: { last: 5 } }),
-      );
-      await testEnv.up();
       const enrolled = await enrollAndRevoke(stage, 500);
       const usage = `docker stats --no-stream --format '{{.MemUsage}}' ${stack.name}-${service}; docker exec ${stack.name}-${service} du -sk /var/hyperledger/fabric-ca`;
       findings.note(
@@ -231,22 +230,52 @@ export const fabricCaRestored: Scenario = {
       await restore(stage, enrolled);
       await stack.consortium("certs", "publish", "--yes");
       await expectPublished(stage, enrolled);
-
-      await testEnv.configurePermanently(({ "consortium:fabric": fabric }) => {
-        fabric.channels = { ...fabric.channels, later: { organizations: ["Org1"] } };
-      });
-      // The only peer restarts to join a channel that has revocations.
-      await withAccepted(stack.name, ["outage"], () => testEnv.up());
-      await expectAccess(stage, enrolled.revoked, ["later"], "denied", false);
-      await expectAccess(stage, enrolled.others.slice(0, 1), ["later"], "granted", false);
-      await withMonitoring(stage, "s1", async () => {
-        for (const metric of ["consortium_service_up", "api_request_count"]) {
-          const values = await queryPrometheus(testEnv, `${metric}{service="${service}"} > 0`);
-          findings.expect(values.length > 0, `Prometheus lacks ${metric} of the CA`);
-        }
-      });
-      await renew(stage, enrolled);
     });
+  },
+};
+
+export const fabricCaChanged: Scenario = {
+  name: "fabric-ca-changed",
+  title:
+    "Fabric CA is added to a network, and revokes a user; then a channel and monitoring are added, and maintain renews",
+  holds:
+    "adding it restarts no node; the new channel has the revocation; Prometheus scrapes the CA; its TLS certificate is renewed",
+  starts: "network",
+  testEnv: "fabricCa",
+  async run(stage) {
+    const { testEnv, findings } = stage;
+    const { stack } = testEnv;
+    const before = await testEnv.containers();
+    await testEnv.configurePermanently((config) =>
+      Object.assign(organizationOf(config, "Org1"), { fabricCa: "s2" }),
+    );
+    await testEnv.up();
+    const after = await testEnv.containers();
+    findings.expect(
+      isDeepStrictEqual(after, { ...after, ...before }),
+      "adding the CA has replaced a container",
+    );
+    const app = await application(stage);
+    for (const name of ["user0", "user1"]) await app.register(name);
+    const revoked = [await app.enroll("user0")];
+    const other = await app.enroll("user1");
+    await app.client("revoke --revoke.name user0");
+    await stack.consortium(...documented("fabric-ca.md", /^certs publish/), "--yes");
+
+    await testEnv.configurePermanently(({ "consortium:fabric": fabric }) => {
+      fabric.channels = { ...fabric.channels, later: { organizations: ["Org1"] } };
+    });
+    // The only peer restarts to join a channel that has revocations.
+    await withAccepted(stack.name, ["outage"], () => testEnv.up());
+    await expectAccess(stage, revoked, ["later"], "denied", false);
+    await expectAccess(stage, [other], ["later"], "granted", false);
+    await withMonitoring(stage, "s1", async () => {
+      for (const metric of ["consortium_service_up", "api_request_count"]) {
+        const values = await queryPrometheus(testEnv, `${metric}{service="${service}"} > 0`);
+        findings.expect(values.length > 0, `Prometheus lacks ${metric} of the CA`);
+      }
+    });
+    await renew(stage, { app, revoked });
   },
 };
 
