@@ -85,4 +85,17 @@ export interface Platform {
   volumeName(volume: string): string;
   /** @throws ClusterError with the remedy if stopping the service would delete its data */
   requireDurableVolumes(): Promise<void>;
+  /** Waits for a service outside a quorum, on a platform that itself refuses to start it on emptied volumes. */
+  startGuarded?(start: GuardedStart): Promise<void>;
+}
+
+/** The start of a service whose volumes must keep their data. */
+export interface GuardedStart {
+  readonly volumes: readonly string[];
+  /** Set if the operator has accepted a start without the data. */
+  readonly mayBeEmpty: boolean;
+  /** Waits until the service is ready. */
+  readonly wait: () => Promise<void>;
+  /** The message of the error if the volumes have lost their data. */
+  readonly lost: string;
 }

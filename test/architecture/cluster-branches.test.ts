@@ -36,7 +36,7 @@ const branches = {
   "src/operations/stack/require-plan.ts": 1,
   // An exited pod was scaled to zero, so waiting for it is pointless.
   "src/actions/gates/probe-service.ts": 1,
-  // Only servers have volume markers for services outside a quorum.
+  // Only servers have marker files for the volumes of services outside a quorum.
   "src/actions/gates/service-ready.ts": 1,
 };
 

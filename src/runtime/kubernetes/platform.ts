@@ -5,7 +5,8 @@ import { refuseTerminatingClaims } from "./claims.js";
 import { objectName } from "./names.js";
 
 /** Returns the platform of a pod. */
-export function podPlatform({ name, workload, cluster }: Pod): Platform {
+export function podPlatform(pod: Pod): Platform {
+  const { name, workload, cluster } = pod;
   const kubectl = (...words: string[]) => commandLine([...kubectlOf(cluster), ...words]);
   return {
     name: "Kubernetes",
@@ -17,5 +18,6 @@ export function podPlatform({ name, workload, cluster }: Pod): Platform {
       `run: ${kubectl("delete", `statefulset/${name}`, `pvc/${objectName(volume)}`)}`,
     volumeName: objectName,
     requireDurableVolumes: () => refuseTerminatingClaims(cluster, [name]),
+    startGuarded: async (start) => (await import("./guarded-claims.js")).startGuarded(pod, start),
   };
 }
