@@ -1,5 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { FiscoGenesisResult } from "../../src/actions/fisco/genesis-settings.js";
+import { otherCertificates } from "../../src/program/certificates.js";
 import type { DeploymentTarget } from "../../src/program/deployment-target.js";
 import { Gates } from "../../src/program/gates.js";
 import type { DeployedNetwork, NetworkComponent, UpdateInputs } from "../../src/program/network-type.js";
@@ -157,6 +158,12 @@ export class FiscoChain extends pulumi.ComponentResource implements NetworkCompo
         ),
       );
     const { admin, nodeIds } = this.#keys;
+    const { certificates, partners = [] } = plan.networks.fisco;
+    for (const id of [
+      ...certificates.map(({ id }) => id),
+      ...partners.map(({ name }) => certificateId.agency(name)),
+    ])
+      otherCertificates.push(this.#content(fiscoMaterial.certificate(id)));
     this.registerOutputs({ certificates: this.#certificates(), ...this.#exchanged() });
     return {
       version: plan.networks.fisco.version,

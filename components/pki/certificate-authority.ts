@@ -2,7 +2,7 @@ import { createPrivateKey, X509Certificate } from "node:crypto";
 import * as pulumi from "@pulumi/pulumi";
 import * as tls from "@pulumi/tls";
 import { withStateCheck } from "../../src/program/action.js";
-import { leafCertificates } from "../../src/program/certificates.js";
+import { leafCertificates, otherCertificates } from "../../src/program/certificates.js";
 import { defined } from "../../src/program/outputs.js";
 import { runError } from "../../src/program/run-error.js";
 import { trackedKey } from "../../src/program/summary.js";
@@ -107,6 +107,7 @@ export class CertificateAuthority extends pulumi.ComponentResource {
     this.keyPem = keyPem;
     this.#external = args.external;
     this.certificatePem = pulumi.output(certificate);
+    if (!args.given) otherCertificates.push(this.certificatePem);
     this.chainPem = issuers.length > 0 ? pulumi.concat(...chain) : this.certificatePem;
     this.rootPem = pulumi.output(issuers.at(-1) ?? certificate);
     this.notAfter = notAfter;

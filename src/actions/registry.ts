@@ -26,6 +26,7 @@ export const actions = {
   "prepare-server": async () => (await import("./server/prepare.js")).prepareServer,
   "release-server": async () => (await import("./server/prepare.js")).releaseServer,
   "record-override": async () => (await import("./records/audit.js")).recordOverride,
+  "record-update": async () => (await import("./records/audit.js")).recordUpdate,
   "check-clock": async () => (await import("./clock.js")).checkClock,
   "check-lease": async () => (await import("./records/lease.js")).checkLease,
   "check-revision": async () => (await import("./revision.js")).checkRevision,

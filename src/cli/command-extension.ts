@@ -156,7 +156,13 @@ export interface RotatedCas {
 }
 
 /** A row of `certs list`. */
-export type ListedCertificate = CertificateSummary & { readonly status: string };
+export type ListedCertificate = CertificateSummary & {
+  readonly status: string;
+  /** Where its private key is. `unknown` if the state no longer has a record of it. */
+  readonly custody: "state" | "signer" | "holder" | "unknown";
+  /** Whether a command has exported a certificate of that key. Undefined if no server could be read. */
+  readonly exported: boolean | undefined;
+};
 
 /** A network type's part of `certs`. Its `help` and `examples` are those of `rotate-ca`. */
 export interface CertificateExtension extends CommandExtension {

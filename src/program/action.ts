@@ -43,13 +43,28 @@ export function setStateCheck(check: () => Promise<void>): void {
   const run = () => (checked ??= check());
   stateCheck = {
     run,
-    hook: stateCheck?.hook ?? new pulumi.ResourceHook("current-state", requireCurrentState),
+    hook: stateCheck?.hook ?? new pulumi.ResourceHook("current-state", beforeChange),
   };
 }
 
 /** @throws Error if the state is stale */
 export async function requireCurrentState(): Promise<void> {
   await stateCheck?.run();
+}
+
+let hasChanged = false;
+let changeListener: (() => Promise<void>) | undefined;
+
+async function beforeChange(): Promise<void> {
+  await requireCurrentState();
+  hasChanged = true;
+  await changeListener?.();
+}
+
+/** Runs `listener` before each further change of a resource with that check, and now if one has changed already. */
+export async function whenChanging(listener: () => Promise<void>): Promise<void> {
+  changeListener = listener;
+  if (hasChanged) await listener();
 }
 
 /** Adds the check for a stale state to a resource's hooks. */

@@ -8,6 +8,9 @@ import { failRun, runError } from "./run-error.js";
 /** The leaf certificates that have been registered, PEM, by resource name. */
 export const leafCertificates = new Map<string, pulumi.Output<string>>();
 
+/** The other certificates that the stack issues, PEM: those of its CAs, and those that are not resources. */
+export const otherCertificates: pulumi.Output<string>[] = [];
+
 /**
  * Refuses to deploy a certificate that a machine whose clock was ahead has issued. No node or client would accept it.
  * @throws pulumi.RunError with the command that issues it again

@@ -12,7 +12,7 @@ import type { CheckedStack } from "./stack.js";
 import { certificatesOf, type MonitoringOutputs } from "./stack-outputs.js";
 
 // Only Fabric has revocations.
-export { publishAtStart as publishRevocations } from "./fabric/revocations.js";
+export { newRevocations, publishAtStart as publishRevocations } from "./fabric/revocations.js";
 
 /** The components of a plan. */
 export interface Topology {

@@ -71,6 +71,12 @@ class SettingsRecord extends pulumi.ComponentResource {
   }
 }
 
+/** Returns what a summary compares with the state. */
+export function updateOf(stack: CheckedStack): Update {
+  const exporter = hasExporter(stack.plan) ? readBundled("exporter.mjs") : undefined;
+  return { ...stack, hasLogin: stack.login !== undefined, exporter };
+}
+
 /**
  * Stores the settings, and schedules the summary.
  * @param isRecorded resolves after the preflight has passed. False if `--target` excludes the update's revision
@@ -81,8 +87,7 @@ export function summarize(
   opts: pulumi.ComponentResourceOptions,
 ): void {
   const { plan, settings, previous, written, isInCode, mode } = stack;
-  const exporter = hasExporter(plan) ? readBundled("exporter.mjs") : undefined;
-  const update: Update = { ...stack, hasLogin: stack.login !== undefined, exporter };
+  const update = updateOf(stack);
   const stored = previous.settings;
   // An earlier release may have stored secrets in plain text.
   const completed = withoutSecrets(completedSettings(previous));

@@ -2,6 +2,7 @@
 
 import * as pulumi from "@pulumi/pulumi";
 import { type KnownMachines, knownMachines } from "../topology/plan/machines.js";
+import { auditUpdate } from "./audit.js";
 import { buildImages } from "./builds.js";
 import { refusePrematureCertificates } from "./certificates.js";
 import {
@@ -101,6 +102,7 @@ export function deploy(stack: CheckedStack, topology: Topology, parent?: pulumi.
   const networks = createKeys(stack, topology, parent);
   const format = recordFormat(stack, opts);
   const [issued, resolveIssued] = pulumi.deferredOutput<unknown>();
+  const [hasRevision, resolveRevision] = pulumi.deferredOutput<boolean>();
 
   const lastChecks = async () => {
     await refusePrematureCertificates();
@@ -122,6 +124,7 @@ export function deploy(stack: CheckedStack, topology: Topology, parent?: pulumi.
       { ...opts, dependsOn: [format] },
     );
     summarize(stack, isRecorded, opts);
+    resolveRevision(isRecorded);
     return published;
   };
 
@@ -137,5 +140,6 @@ export function deploy(stack: CheckedStack, topology: Topology, parent?: pulumi.
 
   const certificates = monitoring?.certificates ?? certificatesOf(deployed);
   resolveIssued(certificates);
+  auditUpdate(stack, target, hasRevision);
   return outputsOf(stack, { target, deployed, monitoring, certificates });
 }

@@ -105,7 +105,7 @@ describe("with data: delete", () => {
     expect(await cloudChanges()).toEqual(["update s0"]);
     const { steps } = await stack.up();
     expect(
-      steps.map(({ name }) => name).filter((name) => name !== "check-lease" && !name.startsWith("check-")),
+      steps.map(({ name }) => name).filter((name) => name !== "record-update" && !name.startsWith("check-")),
     ).toEqual(Array(3).fill(["machine-may-restart", "machine-recovered", "gate:Preflight"]).flat());
   });
 

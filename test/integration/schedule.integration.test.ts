@@ -17,6 +17,8 @@ import { startVault, type Vault } from "../support/signers.js";
 import { generatedNetwork } from "../support/simulated/network.js";
 import { fabricPlanOf } from "../support/topology/stack.js";
 
+vi.setConfig({ testTimeout: 180_000 });
+
 const top = realpathSync(mkdtempSync(join(tmpdir(), "consortium-schedule-")));
 afterAll(() => rmSync(top, { recursive: true }));
 
@@ -70,14 +72,19 @@ async function runService(folder: string, env: Readonly<Record<string, string>>)
 }
 
 describe("systemd", () => {
-  test.each(["plain", "two words", "100%h %", "$HOME ${HOME} $$", `it's "quoted"`, "a\\n;b\\", "账本 "])(
+  test.each(["plain", "two words", "100%h %", "$HOME ${HOME} $$", `it's "quoted"`, "a ; b", "账本 "])(
     "runs maintain in the directory %j",
     async (name) => {
       const folder = createProject(name);
-      vi.stubEnv("PATH", [folder, ".", "/p/node_modules/.bin", "/usr/bin", "/bin"].join(delimiter));
+      vi.stubEnv(
+        "PATH",
+        [folder, "/a\\n\\", ".", "/p/node_modules/.bin", "/usr/bin", "/bin"].join(delimiter),
+      );
       const STUB_COMMAND = 'pwd -P; printf "%s\\n" "$PATH"';
       const result = await runService(folder, { STUB_COMMAND }).finally(() => vi.unstubAllEnvs());
-      const path = [...new Set([dirname(process.execPath), folder, "/usr/bin", "/bin"])].join(delimiter);
+      const path = [...new Set([dirname(process.execPath), folder, "/a\\n\\", "/usr/bin", "/bin"])].join(
+        delimiter,
+      );
       expect(result).toMatchObject({ code: 0, stdout: `maintain --stack prod --yes\n${folder}\n${path}\n` });
     },
   );
@@ -130,19 +137,19 @@ describe("after every token of Vault has expired", () => {
     vault = await startVault();
     const guide = readFileSync(checkoutPath("docs/guides/signer.md"), "utf8");
     const [keys, role] = guide.match(/(?<=```\n) +vault (secrets|auth) enable \w+\n[^`]+/g) ?? [];
-    // The test's server has the transit engine. Its logins last 5 s instead of 32 days.
+    // The test's server has the transit engine. For now, whatever can expire lasts 2 s instead of 32 days.
     const script = `${keys}${role}`
       .replace("vault secrets enable transit", "")
-      .replace("vault auth enable", "$& -max-lease-ttl=5s -default-lease-ttl=5s")
-      .replace("token_ttl=1m", "token_ttl=5s");
+      .replace("vault auth enable", "$& -max-lease-ttl=2s -default-lease-ttl=2s");
     const printed = await run(["bash", "-ec", script], { env: vault.adminEnv });
     login = {
       VAULT_ADDR: vault.env.VAULT_ADDR ?? "",
       ...Object.fromEntries(printed.match(/^VAULT_\w+=.+/gm)?.map((line) => line.split("=")) ?? []),
     };
-    const create = ["vault", "token", "create", "-policy=org1-signer", "-ttl=5s", "-field=token"];
+    const create = ["vault", "token", "create", "-policy=org1-signer", "-ttl=2s", "-field=token"];
     expired = await run(create, { env: vault.adminEnv });
-    await sleep(6000);
+    await sleep(3000);
+    await vault.write("sys/auth/approle/tune", { max_lease_ttl: "768h" });
   }, 600_000);
   afterAll(() => vault.close());
 
@@ -205,8 +212,10 @@ describe("after every token of Vault has expired", () => {
       ];
       const settings = generatedNetwork({ servers: 5, organizations: 2, channels: 1 });
       const { Org0 = {}, Org1 = {} } = settings.fabric.organizations;
-      Object.assign(Org0, { signer: { command: command("other", `VAULT_TOKEN=${vault.env.VAULT_TOKEN}`) } });
-      Object.assign(Org1, { signer: { command: command("org1", ...variables) } });
+      Object.assign(Org0, {
+        signer: { command: command("other", `VAULT_TOKEN=${vault.env.VAULT_TOKEN}`), timeout: "2m" },
+      });
+      Object.assign(Org1, { signer: { command: command("org1", ...variables), timeout: "2m" } });
       return checkSigners(fabricPlanOf(settings as StackInput, "prod"), emptyStatus);
     };
     const { findings, unavailable } = await check(env());

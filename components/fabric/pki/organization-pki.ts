@@ -1,5 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { TlsClient } from "../../../src/actions/tls-over.js";
+import { otherCertificates } from "../../../src/program/certificates.js";
 import type { OrganizationPki, Person } from "../../../src/program/fabric/organization.js";
 import { defined } from "../../../src/program/outputs.js";
 import { enroll } from "../../../src/protocols/fabric/pki/certificate.js";
@@ -99,7 +100,10 @@ function issueUsers({ users, externalAdmin }: OrganizationPkiPlan, issuers: Issu
         `${name}-enrollment`,
         issued.certificatePem.apply((pem) => enroll(pem, enrollment)),
       );
-    if (copy) certificates.push(copy);
+    if (copy) {
+      certificates.push(copy);
+      otherCertificates.push(copy);
+    }
     const certificate = copy ?? issued.certificatePem;
     if (enrollment?.publicKey === undefined) people.set(name, { certificate, key: issued.keyPem });
     else requested[name] = certificate;

@@ -7,6 +7,7 @@ import { pathOf } from "../../runtime/kubernetes/paths.js";
 import { changeRecords, type Records, readRecords, recordIn } from "../../runtime/kubernetes/records.js";
 import type { ClusterTarget } from "../../runtime/pod.js";
 import { labelKey } from "../../runtime/stored-names.js";
+import { byName } from "../../topology/plan/names.js";
 import { type AcquireResult, type Holder, parseHolder, parseJsonFields } from "../records/lease-scripts.js";
 import type { RecordReplica, RecordStore } from "../records/record-store.js";
 import { readStoredStateInCluster, writeMarkerInCluster } from "./stored-state.js";
@@ -32,14 +33,13 @@ export function namespaceRecordStore(cluster: ClusterTarget): RecordStore {
       const names = quorums.map(({ name }) => name);
       return changeRecords(cluster, (records) => planRelease(records, names, holder));
     },
-    appendEvent(event) {
-      // Each kind has its own key, so that frequent signatures do not displace key exports.
-      const key = `events.${event.kind}`;
-      return changeRecords(cluster, (records) => ({ [key]: withEvent(records[key], event) }));
+    appendEvents(events) {
+      const byKey = Map.groupBy(events, ({ kind }) => (kind === "lease" ? "events" : `events.${kind}`));
+      return changeRecords(cluster, (records) => withEvents(records, byKey));
     },
     async readEvents() {
       const lines = Object.entries((await readRecords(cluster)) ?? {}).flatMap(([key, log = ""]) =>
-        /^events\b/.test(key) ? log.split("\n") : [],
+        isLog(key) ? log.split("\n") : [],
       );
       return { lines: lines.map((line) => ({ server: cluster.namespace, line })), errors: [] };
     },
@@ -107,15 +107,32 @@ interface Held {
   readonly holder: Holder;
 }
 
-/** The limits of each of the four logs. A ConfigMap holds 1 MiB. */
-const maxEvents = 1000;
-const maxLogBytes = 150_000;
+/** The limit of all logs together. A ConfigMap holds 1 MiB. */
+const maxLogBytes = 600_000;
 
-/** Appends an event to a log, and drops the oldest ones beyond the limits. */
-function withEvent(log: string | undefined, event: object): string {
-  const lines = [...(log?.split("\n") ?? []), JSON.stringify(event)].slice(-maxEvents);
-  while (lines.length > 1 && Buffer.byteLength(lines.join("\n")) > maxLogBytes) lines.shift();
-  return lines.join("\n");
+const isLog = (key: string) => /^events\b/.test(key);
+const timeOf = (line: string) => /"time":"([^"]*)"/.exec(line)?.[1] ?? "";
+
+/**
+ * Returns the logs with more events. Beyond the limit, the largest log loses its oldest entries, so that frequent
+ * signatures do not displace key exports.
+ * @param added by the key of their log
+ */
+function withEvents(records: Records, added: ReadonlyMap<string, readonly object[]>): Records {
+  const logs = [...new Set([...Object.keys(records).filter(isLog), ...added.keys()])].map((key) => {
+    const stored = records[key]?.split("\n") ?? [];
+    const lines = [...stored, ...(added.get(key) ?? []).map((event) => JSON.stringify(event))].filter(
+      Boolean,
+    );
+    // A restore adds old entries.
+    lines.sort((a, b) => byName(timeOf(a), timeOf(b)));
+    return { key, lines, bytes: Buffer.byteLength(lines.join("\n")) };
+  });
+  while (logs.reduce((sum, { bytes }) => sum + bytes, 0) > maxLogBytes) {
+    const largest = logs.reduce((one, other) => (other.bytes > one.bytes ? other : one));
+    largest.bytes -= Buffer.byteLength(largest.lines.shift() ?? "") + 1;
+  }
+  return Object.fromEntries(logs.map(({ key, lines }) => [key, lines.join("\n")]));
 }
 
 const keyOf = (quorum: string) => `lease.${quorum}`;
@@ -156,9 +173,8 @@ export function planAcquire(
     taken: { left: others.map((one) => one.holder) },
     set: {
       ...Object.fromEntries(quorums.map((quorum) => [keyOf(quorum), lease])),
-      ...(fresh.length > 0
-        ? { events: withEvent(records.events, { ...event, quorums: fresh.join(" ") }) }
-        : {}),
+      ...(fresh.length > 0 &&
+        withEvents(records, new Map([["events", [{ ...event, quorums: fresh.join(" ") }]]]))),
     },
   };
 }

@@ -22,7 +22,7 @@ export interface RecordStore {
   /** Releases a lease, unless another operator holds it. */
   releaseLease(lease: Lease): Promise<void>;
   /** Appends to the audit log on each server that responds in time. @throws Error if none does; ClusterError */
-  appendEvent(event: SharedEvent): Promise<void>;
+  appendEvents(events: readonly (Omit<SharedEvent, "kind"> & { readonly kind: string })[]): Promise<void>;
   /** Reads the log of leases and shared events, one JSON object per line. @throws ClusterError */
   readEvents(): Promise<ServerOutput>;
   /** @throws Error when the records belong to another network, or a server rejects the login */
@@ -42,9 +42,11 @@ export interface RecordStore {
 /** The recorded arguments of a command. Must not contain secrets: they are stored, and `audit` prints them. */
 export type EventArguments = Readonly<Record<string, string | number | boolean | readonly string[]>>;
 
+export const sharedKinds = ["update", "issued", "revoked", "export", "signature", "override"] as const;
+
 /** An entry of the audit log that all operators share. It is written before the act, so it has no result. */
 export interface SharedEvent extends Pick<Holder, "time" | "user" | "host" | "command"> {
-  readonly kind: "export" | "signature" | "override";
+  readonly kind: (typeof sharedKinds)[number];
   readonly arguments: EventArguments;
 }
 

@@ -9,6 +9,7 @@ import { scaled } from "../../runtime/limits.js";
 import { logWarning } from "../../runtime/scope.js";
 import type { KnownRevocations } from "../../topology/network-type.js";
 import { acceptance } from "../risks.js";
+import { recordRevocations } from "./audit.js";
 import { openRecordStore } from "./open.js";
 import type { RecordLocation, RecordReplica, RecordType } from "./record-store.js";
 
@@ -48,7 +49,7 @@ function withReplicas(
   }, failFast);
 }
 
-/** Returns a function that adds the certificates which no update has revoked yet. A failure only causes a warning. */
+/** Returns a function that adds the certificates which no update has revoked yet, also to the audit log. A failure only causes a warning. */
 export function recorderOf(location: NetworkLocation) {
   const recorded = new Set<string>();
   let last = Promise.resolve();
@@ -57,7 +58,10 @@ export function recorderOf(location: NetworkLocation) {
   ): Promise<void> => {
     const added = certificates.filter(({ serial, wasEnforced }) => !wasEnforced && !recorded.has(serial));
     for (const { serial } of added) recorded.add(serial);
-    if (added.length > 0) last = last.then(() => add(location, published.parse(added)));
+    if (added.length > 0)
+      last = last.then(async () => {
+        await Promise.all([add(location, published.parse(added)), recordRevocations(location, added)]);
+      });
     return last;
   };
 }

@@ -65,9 +65,10 @@ export function serverRecordStore(
           return connections.runAsRoot(server, "writing a signal", script, scaled(10));
         },
       })),
-    async appendEvent(event) {
+    async appendEvents(events) {
+      const lines = events.map((event) => JSON.stringify(event)).join("\n");
       // The leading newline ends a line that a full disk has cut short.
-      const script = `umask 077\nprintf '\\n%s\\n' ${quote(JSON.stringify(event))} >>${quote(storedPaths(stack).events)}\n`;
+      const script = `umask 077\nprintf '\\n%s\\n' ${quote(lines)} >>${quote(storedPaths(stack).events)}\n`;
       const written = servers.map((one) =>
         connections.runAsRoot(one, "writing the audit log", script, scaled(10)),
       );
@@ -78,8 +79,10 @@ export function serverRecordStore(
     },
     readEvents() {
       const file = quote(storedPaths(stack).events);
-      return connections.runOnEach(servers, ({ ssh }) =>
-        asRoot(ssh.user, `if [ -f ${file} ]; then cat ${file}; fi`),
+      return connections.runOnEach(
+        servers,
+        ({ ssh }) => asRoot(ssh.user, `if [ -f ${file} ]; then cat ${file}; fi`),
+        { timeoutSeconds: scaled(30) },
       );
     },
     readQuorumState: (quorum) => readQuorumState(quorum, connections),

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { eventsText, mergedEvents } from "./audit.js";
+import { mergedEvents } from "../../actions/records/audit-entries.js";
+import { eventsText } from "./audit.js";
 
 describe("server events", () => {
   const at = (server: string, time: string, quorums: string, command = "restart") => ({
@@ -63,4 +64,17 @@ test("a server's huge entry does not widen the other rows", () => {
   const text = eventsText(mergedEvents([entry("anna"), entry("x".repeat(100_000))], []));
   expect(text).toContain("anna@desk");
   expect(text.length).toBeLessThan(1000);
+});
+
+test("an entry is marked as restored only if no server has the original, and no server gives it a result", () => {
+  const update = { kind: "update", time: "1", user: "anna", host: "desk", command: "pulumi up" };
+  const on = (server: string, edit: object) => ({
+    server,
+    line: JSON.stringify({ ...update, arguments: { summary: ["renew a, b", "outage none"] }, ...edit }),
+  });
+  const restored = on("s1", { restored: true, result: "failed" });
+  expect(eventsText(mergedEvents([restored], []))).toMatch(
+    /update +pulumi up +s1 \(restored\) +- +summary=renew a, b \| outage none\n/,
+  );
+  expect(eventsText(mergedEvents([on("s2", {}), restored], []))).toMatch(/ s1,s2 +- /);
 });

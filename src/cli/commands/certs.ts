@@ -21,6 +21,16 @@ Reads the certificates from the Pulumi state, and compares the revoked ones with
   unconfirmed    revoked, but too few nodes could be read to confirm that
   retired        replaced by a rotation, on the date that --json gives; the network accepts it for as long as it trusts the issuer
 
+The column CUSTODY says where the private key is:
+
+  state          in the encrypted Pulumi state. A node's key is also on its server
+  signer         only in the organisation's signer
+  holder         only with the user, who has sent a csr
+  unknown        the state has no record of it any more
+
+EXPORTED says whether sdk has exported the identity with that key, or is unknown if no server responds. It also counts
+--certificate-only; npx consortium audit lists the exports of private keys, including those of earlier releases.
+
 Examples:
   npx consortium certs list --stack prod
   npx consortium certs list --stack prod --json
@@ -41,17 +51,19 @@ const list: CliCommand<{ readonly from?: readonly string[] }> = {
     const report = (
       await Promise.all(extensions.map((one) => one.list(stackRef, options.from ?? [])))
     ).flat();
-    const rows = report.map(({ name, issuer, serial, key, notAfter, status }) => [
+    const rows = report.map(({ name, issuer, serial, key, notAfter, status, custody, exported }) => [
       name,
       issuer,
       serial,
       key.slice(0, 19),
       notAfter.replace(".000", ""),
       status,
+      custody,
+      exported === undefined ? "unknown" : exported ? "yes" : "no",
     ]);
     return {
       report,
-      text: `${table([["NAME", "ISSUER", "SERIAL", "KEY", "EXPIRES", "STATUS"], ...rows]).join("\n")}\n`,
+      text: `${table([["NAME", "ISSUER", "SERIAL", "KEY", "EXPIRES", "STATUS", "CUSTODY", "EXPORTED"], ...rows]).join("\n")}\n`,
     };
   },
 };

@@ -236,3 +236,12 @@ test("a namespace stores an export under a valid key, also while no exporter run
   await replica?.write({ [exportSignal("fisco sdk/bank", `sha256:${"ab".repeat(32)}`)]: 5 });
   expect(await replica?.read()).toEqual({ "monitoring.export.fisco_sdk_bank.abababababababab": 5 });
 });
+
+test("certs list shows where a key is, and whether it was exported", async () => {
+  const row = async () => /^User1@.* (\w+ +\w+ +\w+)$/m.exec(await run("certs list"))?.[1]?.split(/ +/);
+  expect(await row()).toEqual(["valid", "state", "no"]);
+  await exportTo("shop");
+  expect(await row()).toEqual(["valid", "state", "yes"]);
+  off = planned.servers.map(({ name }) => name);
+  expect(await row()).toEqual(["valid", "state", "unknown"]);
+});

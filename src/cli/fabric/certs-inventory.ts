@@ -8,12 +8,18 @@ import { openStack } from "../../operations/stack/open.js";
 import { runPulumi } from "../../operations/stack/pulumi.js";
 import type { StackRef } from "../../operations/stack/stack-ref.js";
 import { enroll, hasContent } from "../../protocols/fabric/pki/certificate.js";
-import { type CertificateSummary, summarize } from "../../protocols/formats/certificate-summary.js";
+import {
+  type CertificateSummary,
+  fingerprintOf,
+  summarize,
+} from "../../protocols/formats/certificate-summary.js";
+import type { Status } from "../../state/status.js";
 import type { Issued } from "../../topology/fabric/changes/pki/issued.js";
 import { organizationOf } from "../../topology/fabric/changes/pki/revocation.js";
 import type { FabricPlan } from "../../topology/fabric/plan/types.js";
 import { certificatesInUse, issuedIn } from "../../topology/fabric/state/pki.js";
 import type { Plan } from "../../topology/plan/model/plan.js";
+import type { ListedCertificate } from "../command-extension.js";
 
 /** The certificates of a stack. */
 export interface CertificateInventory {
@@ -85,6 +91,21 @@ export function deliveredCertificate(pem: string, fabric: FabricPlan, issued: Is
   const enrollment = Object.hasOwn(enrollments, user) && enrollments[user];
   const copy = enrollment && enroll(pem, enrollment);
   return copy ? issued.certificates.find((one) => hasContent(one, copy)) : pem;
+}
+
+/** Returns a function that tells where the private key with a fingerprint is. */
+export function keyCustody(
+  fabric: FabricPlan,
+  status: Status,
+): (key: string) => ListedCertificate["custody"] {
+  const stored = [...status.keyResources.values()].flatMap(({ publicKey, isExternal }) =>
+    publicKey ? [[fingerprintOf(publicKey), isExternal ? "signer" : "state"] as const] : [],
+  );
+  const requested = fabric.organizations
+    .flatMap(({ enrollments = {} }) => Object.values(enrollments))
+    .flatMap(({ publicKey }) => (publicKey ? [[fingerprintOf(publicKey), "holder"] as const] : []));
+  const custody = new Map<string, ListedCertificate["custody"]>([...requested, ...stored]);
+  return (key) => custody.get(key) ?? "unknown";
 }
 
 async function findHistoryDirectories({ folder, label }: StackRef, project: string): Promise<string[]> {

@@ -1,6 +1,7 @@
 import type { CaRotation } from "../../config/ca-rotation.js";
 import { UsageError } from "../../operations/errors.js";
 import { selectNamed } from "../../operations/fabric/caller.js";
+import { exportedKeys } from "../../operations/inspect/exports.js";
 import { openStack } from "../../operations/stack/open.js";
 import { readSettings } from "../../operations/stack/project.js";
 import { type CertificateSummary, summarize } from "../../protocols/formats/certificate-summary.js";
@@ -19,7 +20,7 @@ import { writtenRevocations } from "../../topology/fabric/changes/pki/trust.js";
 import { hasFabric } from "../../topology/fabric/plan/types.js";
 import { byName } from "../../topology/plan/names.js";
 import type { CertificateExtension } from "../command-extension.js";
-import { type CertificateInventory, readInventory } from "./certs-inventory.js";
+import { type CertificateInventory, keyCustody, readInventory } from "./certs-inventory.js";
 import { planRevocation, type RevocationPlan, revokeIdentity } from "./certs-revoke.js";
 
 /** Plans a revocation after which the identity has new keys. A node also gets a new TLS key. */
@@ -75,7 +76,11 @@ running node or of the signing admin to the update that replaces it.`,
     const revoked = writtenRevocations(readSettings(stackRef).raw);
     const { acceptedSerials } = await import("../../operations/fabric/examine-trust.js");
     const accepted = hasFabric(plan) ? await acceptedSerials(plan, inventory.issued) : [];
-    return listCertificates({ ...inventory, fabric: { ...fabric, revoked } }, new Date(), accepted);
+    const custodyOf = keyCustody(fabric, await openStack(stackRef).status());
+    const isExported = await exportedKeys(stackRef);
+    return listCertificates({ ...inventory, fabric: { ...fabric, revoked } }, new Date(), accepted).map(
+      (one) => ({ ...one, custody: custodyOf(one.key), exported: isExported(one.key) }),
+    );
   },
   async rotate(stackRef, identity) {
     const inventory = await readInventory(stackRef, []);

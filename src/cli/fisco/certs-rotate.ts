@@ -1,5 +1,6 @@
 import { UsageError } from "../../operations/errors.js";
 import { loadChain } from "../../operations/fisco/load-chain.js";
+import { exportedKeys } from "../../operations/inspect/exports.js";
 import type { Change, Outcome } from "../../operations/outcome.js";
 import { openStack } from "../../operations/stack/open.js";
 import { settingsLocation } from "../../operations/stack/project.js";
@@ -31,9 +32,16 @@ certificate stays valid until it expires or you run certs rotate-ca. The admin a
   },
   async list(stackRef) {
     const now = new Date().toISOString();
-    return deployedChain(await openStack(stackRef).status()).certificates.map((one) => ({
+    const { certificates } = deployedChain(await openStack(stackRef).status());
+    const isExported = await exportedKeys(stackRef);
+    // The bundle of an SM chain also has the holder's encryption key.
+    const exported = certificates.filter(({ key }) => isExported(key));
+    return certificates.map((one) => ({
       ...one,
       status: one.date ? "retired" : one.notAfter < now ? "expired" : "valid",
+      custody: one.date ? "unknown" : "state",
+      exported:
+        exported.some(({ name, date }) => name === one.name && date === one.date) || isExported(one.key),
     }));
   },
   rotate: rotateKeys,

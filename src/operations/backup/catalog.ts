@@ -21,6 +21,8 @@ const manifest = z.object({
   project: z.string(),
   /** The value of `pulumi stack init --secrets-provider` with which the state and the stack file can be decrypted. */
   secretsProvider: z.string().optional(),
+  /** Set if that snapshot has the audit log. */
+  hasAuditLog: z.boolean().optional(),
   snapshots: z.array(
     z.object({
       repository: z.string(),

@@ -25,6 +25,7 @@ import { operationsOf } from "../target.js";
 import { joinLines, listText } from "../text/lines.js";
 import { sizeText } from "../text/size.js";
 import { table } from "../text/table.js";
+import { saveAuditLog } from "./audit-log.js";
 import { keysDigest, latestBackup, readStopped, writeStopped } from "./backup-records.js";
 import type { Manifest } from "./catalog.js";
 import {
@@ -212,9 +213,19 @@ async function createBackup(
     snapshotOptions(about),
   );
   const secretsProvider = secretsProviderOf(state);
-  const manifest: Manifest = { format: 2, ...about, secretsProvider, ...project, ...saved };
+  const manifest: Manifest = {
+    format: 2,
+    ...about,
+    secretsProvider,
+    hasAuditLog: true,
+    ...project,
+    ...saved,
+  };
   const [missing] = await missingSnapshots(store, manifest);
   if (missing) throw new Error(missing);
+  // A log whose manifest is unreadable may still be readable.
+  const earlierLog = previous && !previous.hasAuditLog ? undefined : latest?.snapshot;
+  await saveAuditLog({ stackRef, plan, store }, earlierLog, staging.path);
   const later = await exportState(stackRef);
   if (statusIn(later).revision?.result.serial !== statusIn(state).revision?.result.serial)
     throw new Error(`the stack was updated during the backup; ${again}`);

@@ -13,6 +13,7 @@ import { attemptPulumi } from "../stack/pulumi.js";
 import { accepting, type StackRef } from "../stack/stack-ref.js";
 import { saveStateBackup } from "../stack/state-backup.js";
 import { operationsOf } from "../target.js";
+import { restoreAuditLog } from "./audit-log.js";
 import { listLostWrites, requireAcceptedLoss } from "./lost-writes.js";
 import type { NetworkRestore, RestoreFacts } from "./restore-network.js";
 import { fillingPhases, removeJobs, requireBlocks } from "./restore-volumes.js";
@@ -49,7 +50,11 @@ export function restorePhases(
   return [
     ...clearingPhases(plan, facts, update.state, importState),
     ...fillingPhases(run, savedServices(plan), "Repeat the command with --discard-data"),
-    { name: "start", update: inMode(stackRef, "recovery"), run: up },
+    {
+      name: "start",
+      update: inMode(stackRef, "recovery"),
+      run: (signal) => restoreAuditLog(run).then(() => up(signal)),
+    },
     { name: "verify", run: () => requireBlocks(run).then(lostWrites) },
     ...(facts.previous ? [acceptLoss, deletePrevious] : []),
     {

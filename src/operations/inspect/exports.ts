@@ -7,7 +7,13 @@ import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
 import { logWarning } from "../../runtime/scope.js";
 import type { Status } from "../../state/status.js";
 import { renewalOf, warningDays } from "../../topology/health/drift/certificates.js";
-import { exportPrefix, exportSignal, newestExport, roundingMs } from "../../topology/health/exports.js";
+import {
+  exportPrefix,
+  exportSignal,
+  keyId,
+  newestExport,
+  roundingMs,
+} from "../../topology/health/exports.js";
 import type { StatusFinding } from "../../topology/health/status/report.js";
 import { exportables, leafLifetime } from "../../topology/networks.js";
 import type { CommandContext } from "../command-context.js";
@@ -59,6 +65,15 @@ export async function hasUnexportedKey(stackRef: StackRef, identity: string, pem
   const signals = (await withAccess(stackRef, readReplicas)).map(({ found }) => found);
   const own = exportSignal(identity, summarize(pem).key);
   return !!newestExport({ certificate: identity }, Infinity, signals) && !signals.some((one) => own in one);
+}
+
+/** Returns a function that checks whether a key's fingerprint is in an export. It returns undefined if no server responds. */
+export async function exportedKeys(stackRef: StackRef): Promise<(key: string) => boolean | undefined> {
+  const replicas = await withAccess(stackRef, readReplicas);
+  const ids = new Set(
+    replicas.flatMap(({ found }) => Object.keys(found)).map((one) => one.split(".").at(-1)),
+  );
+  return (key) => (replicas.length > 0 ? ids.has(keyId(key)) : undefined);
 }
 
 /** Returns the copies that respond. Unreachable servers are reported elsewhere. */

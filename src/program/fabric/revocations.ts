@@ -51,6 +51,11 @@ export async function publishAtStart({ plan, previous, mode, endsAfterMachines }
   return logPublication(report);
 }
 
+/** Returns the revoked certificates that no earlier update has enforced. */
+export function newRevocations({ plan, previous }: Stack) {
+  return hasFabric(plan) ? revokedAfter(plan, previous).filter(({ wasEnforced }) => !wasEnforced) : [];
+}
+
 /** @returns whether no channel has failed */
 async function logPublication({ published, failures }: RevocationReport): Promise<boolean> {
   for (const line of published) await pulumi.log.info(line);

@@ -24,8 +24,10 @@ export const exportPrefix = `${signalPrefix}export.`;
 const signalsOf = (certificate: string) => `${exportPrefix}${certificate.replace(/[^\w.-]/g, "_")}.`;
 
 /** Names the signal of the newest export with this key. @param key its fingerprint, as `sha256:HASH` */
-export const exportSignal = (certificate: string, key: string): string =>
-  signalsOf(certificate) + key.slice("sha256:".length).slice(0, 16);
+export const exportSignal = (certificate: string, key: string): string => signalsOf(certificate) + keyId(key);
+
+/** Returns the end of that name. */
+export const keyId = (key: string): string => key.slice("sha256:".length).slice(0, 16);
 
 /** A certificate has whole seconds, whereas the stack output may have fractions. */
 export const roundingMs = 1000;

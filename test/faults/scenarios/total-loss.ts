@@ -97,6 +97,8 @@ export const totalLoss: Scenario = {
         await second.shell(project, "npx consortium chaincode query mycc query saved --org Org1"),
         "4711",
       );
+      const log = await second.shell(project, "npx consortium audit");
+      findings.expect(/issued .*\(restored\).* name=peer0/.test(log), "the audit log lacks the first update");
       await second.shell(
         project,
         "npx consortium ledger verify --write --org Org1 && pulumi up --yes --skip-preview --expect-no-changes",

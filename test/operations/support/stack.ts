@@ -264,10 +264,16 @@ export class FakeStack {
         }));
       },
       releaseLease: async () => {},
-      appendEvent: async (event) => {
+      appendEvents: async (events) => {
         if (!this.events) throw new Error("disk full");
-        this.events.push(event);
+        this.events.push(...(events as SharedEvent[]));
       },
+      readEvents: async () => ({
+        lines: servers.flatMap(
+          (server) => this.events?.map((one) => ({ server, line: JSON.stringify(one) })) ?? [],
+        ),
+        errors: [],
+      }),
       signal: async () => {},
       signalReplicas: () => [],
       sampleClocks: () =>

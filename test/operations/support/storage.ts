@@ -174,7 +174,7 @@ export class FakeStorage {
     if (args.includes("--stdin")) this.#save({ repository, source: "rehearsal" }, args.join(" "));
     else if (command === "backup") {
       const read = (path: string) => [path, readFileSync(join(cwd, path), "utf8")];
-      const files = Object.fromEntries(["/manifest.json", "/state.json"].map(read));
+      const files = Object.fromEntries(["/manifest.json", "/state.json", "/audit.jsonl"].map(read));
       this.#save({ repository, source: "manifest", files }, args.join(" "));
     }
     return succeeded();

@@ -51,6 +51,7 @@ const results: Record<string, (spec: Spec, secrets: MissingCrlsSecrets) => unkno
     const error = signed.find((one) => one.status === "rejected")?.reason.message;
     return channels.map((channel) => ({ channel, published, accepted, error }));
   },
+  "record-update": (spec) => appendFileSync("updates.jsonl", `${JSON.stringify(spec)}\n`),
   "untracked-containers": () => [],
   "fisco-committee-preview": () => [],
   "gate:Migration": ({ transition }) => transition,

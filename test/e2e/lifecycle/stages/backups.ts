@@ -43,7 +43,12 @@ async function checkWithoutSigner({ testEnv, stack }: StageContext): Promise<voi
     ]),
   });
   expect(JSON.stringify(await status({ stack }))).not.toContain("signer");
-  expect(JSON.stringify(await stack.consortium("certs", "list"))).toContain("ca-2.org5.example.com");
+  expect(await stack.consortium("certs", "list")).toEqual(
+    expect.arrayContaining([
+      expect.objectContaining({ name: "ca-2.org5.example.com", custody: "signer" }),
+      expect.objectContaining({ name: "peer0.org5.example.com", custody: "state" }),
+    ]),
+  );
 }
 
 /** The restore in place is refused, killed once and resumed. */
@@ -96,6 +101,11 @@ export const restore: Stage = {
     );
     expect(code, stderr).toBe(lostWrites?.length ? 1 : 0);
     if (code !== 0) await stack.consortium(...resume, "--accept=private-data-loss");
+    const { stdout: log } = await stack.tryConsortium("audit");
+    expect(log).toMatch(/"kind":"update","arguments":\{"commit":"\w+".*"summary":\["create \d/);
+    expect(log).toMatch(/"kind":"update".*"operation":"restore"/);
+    expect(log).toMatch(/"kind":"issued","arguments":\{"name":"ca-2.org5.example.com","serial":"\w+"/);
+    expect(log).toMatch(/"certs publish","kind":"revoked","arguments":\{"name":"Eve@org5.example.com"/);
     // A restored network needs a new backup, and `status` says so.
     delete history.backup;
     await owner.run("consortium", "recover", "node", "peer0.insurer.example.com", "--yes");
