@@ -127,7 +127,7 @@ describe("systemd", () => {
 
 describe("after every token of Vault has expired", () => {
   let vault: Vault;
-  /** What an operator stores: the output of the guide's commands, and the address. */
+  /** What an operator stores: the output of the documented commands, and the address. */
   let login: Record<string, string>;
   let expired: string;
   const signer = checkoutPath("assets/signers/vault.sh");
