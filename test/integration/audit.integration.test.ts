@@ -97,7 +97,10 @@ test("the certificates of a killed update are recorded by the next one, which re
   const printed = summaryIn(text)
     ?.replace(/^(\w+) +/gm, "$1 ")
     .split("\n");
-  expect(records.map(({ update }) => update)).toEqual([{ commit, dirty: true, summary: printed }]);
+  // Only a preview prints the transactions.
+  const summary = expect.arrayContaining([...(printed ?? []), expect.stringMatching(/^ledger channel ch0/)]);
+  expect(printed).toContain("setting fabric.certificates.renewBefore: unset → 31535999s");
+  expect(records.map(({ update }) => update)).toEqual([{ commit, dirty: true, summary }]);
 });
 
 test("an update records its revocations", async () => {
