@@ -50,8 +50,12 @@ async function application({ testEnv: { stack } }: ScenarioContext) {
     },
     register: (name: string) => client(`register --id.name ${name} --id.secret secret-${name}`),
     async enroll(name: string): Promise<Credentials> {
-      const msp = await mkdtemp(join(directory, `${name}-`));
-      await client(`enroll --url ${url.replace("//", `//${name}:secret-${name}@`)} --mspdir ${msp}`);
+      // `enroll` rewrites the configuration in its home, so concurrent ones cannot share it.
+      const ownHome = await mkdtemp(join(directory, `${name}-`));
+      const msp = join(ownHome, "msp");
+      await client(
+        `enroll --url ${url.replace("//", `//${name}:secret-${name}@`)} --home ${ownHome} --tls.certfiles ${home}/ca/tlsca.pem`,
+      );
       const read = async (part: string) =>
         readFile(join(msp, part, ...(await readdir(join(msp, part)))), "utf8");
       return { name, mspId: "Org1MSP", certificate: await read("signcerts"), key: await read("keystore") };

@@ -32,7 +32,7 @@ In this directory:
 export FABRIC_CA_CLIENT_HOME=$PWD
 fabric-ca-client enroll                       # once, as the registrar
 fabric-ca-client register --id.name alice     # prints her password
-fabric-ca-client enroll --url ${url.replace("//", "//alice:PASSWORD@")} --mspdir ~/alice/msp
+fabric-ca-client enroll --url ${url.replace("//", "//alice:PASSWORD@")} --home ~/alice --tls.certfiles $PWD/ca/tlsca.pem
 fabric-ca-client revoke --revoke.name alice   # the channels follow with npx consortium certs publish
 \`\`\`
 `,
