@@ -136,6 +136,45 @@ src/operations/power/hibernation.ts:
     test: test/operations/hibernation.test.ts
     title: a ledger is lower
 
+src/operations/patch/patch.ts:
+  - call: if (problems.size
+    test: test/operations/patch.test.ts
+    title: refused if a server is unreachable
+  - call: jobObstacles(
+    instead: '[]'
+    test: test/operations/patch.test.ts
+    title: a server cannot run the job
+  - call: restartObstacles(
+    instead: '[]'
+    test: test/operations/patch.test.ts
+    title: a peer would not recover
+  - call: checkStart(
+    test: test/operations/patch.test.ts
+    title: a ledger is damaged
+
+src/operations/patch/turn.ts:
+  - call: waitUntilSpared(
+    test: test/operations/patch.test.ts
+    title: immediately before it stops
+  - call: if (failure
+    test: test/operations/patch.test.ts
+    title: stops at a failed command
+  - call: startGuards(
+    instead: '[]'
+    test: test/operations/patch.test.ts
+    title: would undo a revocation
+  - call: waitUntilRecovered(
+    test: test/operations/patch.test.ts
+    title: does not catch up
+  - call: discovered?.(
+    test: test/operations/patch.test.ts
+    title: not discovered again
+
+src/operations/patch/job.ts:
+  - call: if (state.isShuttingDown
+    test: src/operations/patch/job.test.ts
+    title: the reboot that a command causes is awaited
+
 src/operations/power/power.ts:
   - call: operationsOf(context.plan).requireDurableVolumes(
     test: test/operations/unsafe.test.ts

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { plan } from "../../test/support/topology/observations.js";
 import type { PlannedService } from "../topology/plan/model/service.js";
-import { Silences } from "./silences.js";
+import { type SignalsSpec, Silences } from "./silences.js";
 
 beforeEach(() => void vi.useFakeTimers({ now: 0 }));
 afterEach(() => void vi.useRealTimers());
@@ -52,4 +52,23 @@ test("a failed write is only a warning", async () => {
   await vi.advanceTimersByTimeAsync(60_000);
   await silences.end([]);
   expect(warn.mock.calls).toEqual([["alerts for kafka1 are not silenced: disk full"]]);
+});
+
+test.each([
+  { seconds: 5, until: 600_000 },
+  { seconds: 1205, until: 1_800_000 },
+  { seconds: 7200, until: 3_600_000 },
+])("after $seconds s, the monitoring server silences another until $until ms", async ({ seconds, until }) => {
+  const monitoring = { targets: [{ server: "p1", path: "/metrics" }] } as never;
+  const send = vi.fn(async (_: SignalsSpec) => {});
+  const silences = new Silences({ ...plan, monitoring }, send, () => {});
+  await silences.addServer("k1");
+  await vi.advanceTimersByTimeAsync(seconds * 1000);
+  expect(send.mock.lastCall?.[0]).toMatchObject({
+    members: [{ server: { name: "p1" } }],
+    signals: { "monitoring.server.k1": until },
+  });
+  await silences.end([]);
+  await vi.advanceTimersByTimeAsync(60_000);
+  expect(send.mock.lastCall?.[0].signals).toEqual({ "monitoring.server.k1": 0 });
 });

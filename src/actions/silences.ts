@@ -2,12 +2,20 @@ import type { HostOrPod } from "../runtime/pod.js";
 import { messageOf } from "../runtime/ssh/errors.js";
 import type { Plan } from "../topology/plan/model/plan.js";
 import type { PlannedService } from "../topology/plan/model/service.js";
-import { affectedBy, announcing, maintenanceMs } from "../topology/plan/monitoring/signals.js";
+import {
+  affectedBy,
+  announcing,
+  evaluatingServer,
+  maintenanceMs,
+  signalName,
+} from "../topology/plan/monitoring/signals.js";
 import { serverOf } from "./gates/member.js";
 
 /** A silence outlives a killed operation by this long at most, so that a lost quorum still notifies within 90 s. */
 const expiryMs = 40_000;
 const renewalMs = 10_000;
+/** A server's silence is renewed for this long, so that a command that hangs there still raises an alert. */
+const serverLimitMs = 3_600_000;
 
 /** Signals to write on the servers of these services. Each has an effect only on its own service's server. */
 export interface SignalsSpec {
@@ -29,6 +37,7 @@ export class Silences {
   readonly #send: (spec: SignalsSpec) => Promise<void>;
   readonly #warn: (text: string) => void;
   readonly #active = new Map<string, Silence>();
+  #server: { readonly name: string; readonly limitMs: number } | undefined;
   #timer: NodeJS.Timeout | undefined;
   #renewal: Promise<void> | undefined;
 
@@ -53,6 +62,26 @@ export class Silences {
     );
   }
 
+  /**
+   * Silences one server with its services, also while it is off. The silence lasts {@link maintenanceMs} without a
+   * renewal, because this machine reaches no server while a jump host reboots.
+   */
+  async addServer(name: string): Promise<void> {
+    this.#server = { name, limitMs: Date.now() + serverLimitMs };
+    this.#timer ??= setTimeout(() => this.#renew(), renewalMs).unref();
+    await this.#writeServer(name, Date.now() + maintenanceMs).catch((error: unknown) =>
+      this.#warn(`alerts for ${name} are not silenced: ${messageOf(error)}`),
+    );
+  }
+
+  /** Ends the silence of {@link addServer}, if there is one. */
+  async endServer(): Promise<void> {
+    const name = this.#server?.name;
+    this.#server = undefined;
+    await this.#renewal;
+    if (name !== undefined) await this.#writeServer(name, 0).catch(() => {});
+  }
+
   /** Makes the silences that an earlier operation left for these services end with this one. */
   adopt(services: readonly PlannedService[]): void {
     for (const service of services.filter(({ name }) => !this.#active.has(name)))
@@ -65,7 +94,7 @@ export class Silences {
     this.#active.clear();
     clearTimeout(this.#timer);
     this.#timer = undefined;
-    await this.#renewal;
+    await this.endServer();
     await this.#write(silences, ({ service, limitMs }) => (stopped.includes(service) ? limitMs : 0)).catch(
       () => {},
     );
@@ -74,9 +103,19 @@ export class Silences {
   #renew(): void {
     const now = Date.now();
     const current = [...this.#active.values()].filter(({ limitMs }) => limitMs > now);
-    this.#renewal = this.#write(current, ({ limitMs }) => Math.min(limitMs, now + expiryMs))
-      .catch(() => {})
-      .then(() => void this.#timer?.refresh());
+    const server = this.#server;
+    this.#renewal = Promise.allSettled([
+      this.#write(current, ({ limitMs }) => Math.min(limitMs, now + expiryMs)),
+      server && this.#writeServer(server.name, Math.min(server.limitMs, now + maintenanceMs)),
+    ]).then(() => void this.#timer?.refresh());
+  }
+
+  async #writeServer(name: string, until: number): Promise<void> {
+    const { stack, servers } = this.#plan;
+    const members = servers.flatMap((server) =>
+      server.name === evaluatingServer(this.#plan) ? { server } : [],
+    );
+    await this.#send({ stack, members, signals: { [signalName.server(name)]: until } });
   }
 
   async #write(silences: readonly Silence[], untilOf: (silence: Silence) => number): Promise<void> {

@@ -17,6 +17,7 @@ import { logs } from "./commands/logs.js";
 import { maintain } from "./commands/maintain.js";
 import { monitoring } from "./commands/monitoring.js";
 import { org } from "./commands/org.js";
+import { patch } from "./commands/patch.js";
 import { plan } from "./commands/plan.js";
 import { purge } from "./commands/purge.js";
 import { recoverNode } from "./commands/recover-node.js";
@@ -65,7 +66,7 @@ export const commandGroups: Readonly<Record<string, readonly AnyCommand[]>> = {
   Configure: [init, validate, check, plan, render, firewall, images],
   Inspect: [status, logs, drift, audit, dashboard, monitoring],
   Connect: [ledger, ...clientCommands, sdk],
-  Operate: [maintain, service, network, certs, backup, recover, volumes],
+  Operate: [maintain, service, network, patch, certs, backup, recover, volumes],
   "Work with other owners": [org, ...partnerCommands],
   Other: [github],
 };

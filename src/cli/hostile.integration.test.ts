@@ -83,6 +83,8 @@ const calls: Readonly<Record<string, (folder: string) => readonly string[]>> = {
   "monitoring export": (folder) => [folder],
   "network hibernate": () => ["--accept=unread-ledger"],
   "network migrate": () => ["raft"],
+  // The test's servers are this machine, so this must never be --reboot.
+  patch: () => ["--run=true"],
   "recover node": () => ["kafka1"],
   "recover quorum": () => ["--from", "orderer0.example.com"],
   "recover server": () => ["up1"],

@@ -491,6 +491,15 @@ const mutating: Record<string, Example> = {
     given: pausePeer,
   },
   maintain: { args: "", shows: "is not deployed" },
+  patch: {
+    args: "zk3 --run true",
+    shows: 'run "true", one server at a time',
+    prompts: true,
+    given() {
+      servers.elect("LFF");
+      servers.read = (script) => (/ \| sh -n |echo running/.test(script) ? "" : undefined);
+    },
+  },
   "certs publish": { args: "", shows: "nothing to publish" },
   "service start": { args: "kafka1", shows: "to be started: kafka1" },
   "network hibernate": {

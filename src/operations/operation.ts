@@ -112,7 +112,7 @@ export interface Procedure<Facts = never, Kind extends OperationKind = Operation
   /** What the operator confirms, for the audit log. The runner refuses if it differs under the lease. */
   readonly audit: EventArguments;
   readonly lease: LeaseScope;
-  readonly phases: readonly OperationPhase<PhaseName<Kind>>[];
+  readonly phases: readonly OperationPhase<PhaseName<Kind>, Facts>[];
   /** The phase at which an earlier run is resumed. Default: the first. */
   readonly resumeAt?: PhaseName | undefined;
   /** Set if an interruption leaves a state that other commands must not touch. */
@@ -138,10 +138,12 @@ export interface Procedure<Facts = never, Kind extends OperationKind = Operation
 }
 
 /** A step of an operation. */
-export interface OperationPhase<Name = PhaseName> {
+export interface OperationPhase<Name = PhaseName, Facts = never> {
   readonly name: Name;
   /** Replaces the journal's `command` during this phase. */
   readonly command?: string;
+  /** Replaces the journal's `facts` during this phase. */
+  readonly facts?: Facts;
   /** A change of the state that is stored together with the phase's entry, and therefore exactly once. */
   edit?(state: StateExport): StateExport;
   /** Returns the mode of the `pulumi up` that `run` starts. */

@@ -16,7 +16,7 @@ import { messageOf } from "../runtime/ssh/errors.js";
 import type { StateExport } from "../state/export.js";
 import { hasPendingOperations } from "../state/export.js";
 import { abandonCommand, emptyJournal, entryOf, withJournal } from "../state/journal.js";
-import { conflictsOf, type OperationKind, phaseOf } from "../state/phases.js";
+import { conflictsOf, type OperationKind, type PhaseName, phaseOf } from "../state/phases.js";
 import { StatusError } from "../state/records.js";
 import { statusIn } from "../state/status.js";
 import type { CommandContext } from "./command-context.js";
@@ -237,7 +237,7 @@ async function runPhases<Facts>(
       ? earlier
       : { since: new Date().toISOString(), by: `${user}@${host}` };
   let journal = initial;
-  const record = async (phase: OperationPhase | undefined) => {
+  const record = async (phase: OperationPhase<PhaseName, Facts> | undefined) => {
     const mode = await phase?.update?.();
     // What follows a complete operation is another command, with its own IDs.
     const ids = phase === own?.remains ? [] : accepted.map((id) => `--accept ${id}`);
@@ -248,7 +248,7 @@ async function runPhases<Facts>(
       since,
       by,
       next,
-      facts: own?.facts,
+      facts: phase.facts ?? own?.facts,
       update: mode && { ...mode, host: pidScope(), pid: process.pid },
     };
     const others = journal.entries.filter((one) => [kind, ...ends].every((ended) => ended !== one.kind));

@@ -48,6 +48,8 @@ export function storedPaths(stack: string, root = "") {
     driftMarkers: `${directory}/markers`,
     /** The signals for monitoring. It is the only part that the exporter mounts, which also creates it. */
     signals: `${directory}/signals`,
+    /** The commands of the latest patch, with their output and results. */
+    jobs: `${directory}/patch`,
     /** Returns the path of a network-wide JSON record. */
     record: (name: string) => `${directory}/${name}.json`,
   } as const;

@@ -2,7 +2,7 @@
 
 import { z } from "zod";
 import type { StateExport } from "./export.js";
-import { type OperationKind, type PhaseName, phaseOf } from "./phases.js";
+import { blocksNothing, type OperationKind, type PhaseName, phaseOf } from "./phases.js";
 import { parseJson } from "./read.js";
 import { damaged, formatRecord, StatusError } from "./records.js";
 import type { State } from "./resources.js";
@@ -105,9 +105,9 @@ export function entryOf<Facts>({ entries }: Journal, kind: OperationKind): Journ
   return entries.find((one) => one.kind === kind) as JournalEntry<Facts> | undefined;
 }
 
-/** Returns the unfinished entries, latest first. An earlier one may be waiting for a later one. */
+/** Returns the unfinished entries that other work depends on, latest first. An earlier one may be waiting for a later one. */
 export function unfinishedIn({ entries }: Pick<Journal, "entries">): StoredEntry[] {
-  return entries.filter((one) => !phaseOf(one).isFinished).toReversed();
+  return entries.filter((one) => !phaseOf(one).isFinished && !blocksNothing(one)).toReversed();
 }
 
 /** Returns the command that gives up an unfinished entry, if that is safe in its phase. */

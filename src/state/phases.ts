@@ -14,6 +14,7 @@ export type OperationKind =
   | "start"
   | "stop"
   | "restart"
+  | "patch"
   | "hibernate"
   | "wake"
   | "backup create"
@@ -68,6 +69,8 @@ interface OperationRow {
   readonly overrides?: Readonly<Partial<Record<OperationKind, Override>>>;
   /** Set if any operation may be waiting for this one, so that none excludes it. */
   readonly runsDuringAny?: true;
+  /** Set if it leaves at most stopped services behind. Its entry only lets it resume. */
+  readonly blocksNothing?: true;
   /** Set if `pulumi up` continues it. It is not in the journal, but follows from the state. */
   readonly isDeclarative?: true;
   /** Set if it can begin during another operation, and then waits until that one is finished. */
@@ -90,6 +93,7 @@ const operations = {
     allows: [
       ...whileServing,
       "renewal",
+      "patch",
       "restore-service",
       "hibernate",
       "wake",
@@ -115,6 +119,8 @@ const operations = {
   start: { phases: { "end-pauses": {}, start: {} } },
   stop: { phases: { "cancel-restarts": {}, stop: {} } },
   restart: { phases: { restart: {} } },
+  /** Its phases repeat for each server. */
+  patch: { blocksNothing: true, phases: { patch: {}, start: {} } },
   hibernate: {
     allows: ["wake", "stop", "backup prune"],
     phases: { stop: {}, hibernated: { summary: "the network is hibernated" } },
@@ -248,6 +254,9 @@ export function phaseOf({ kind, phase }: Position): PhaseRow {
 /** Checks whether `pulumi up` continues this work. */
 export const isDeclarative = ({ kind }: Pick<Position, "kind">) => rows.get(kind)?.isDeclarative === true;
 
+/** Checks whether every other operation and update may ignore this work. */
+export const blocksNothing = ({ kind }: Pick<Position, "kind">) => rows.get(kind)?.blocksNothing === true;
+
 /** Returns the unfinished work that excludes an operation, each with the ID that overrides it, if there is one. */
 export function conflictsOf<Work extends Position>(
   kind: OperationKind,
@@ -259,6 +268,7 @@ export function conflictsOf<Work extends Position>(
     const { allows = [], overrides, yields } = rows.get(work.kind) ?? {};
     const isAllowed =
       work.kind === kind ||
+      blocksNothing(work) ||
       (hasBegun && yields) ||
       [...allows, ...(phaseOf(work).allows ?? [])].includes(kind);
     return isAllowed ? [] : [{ ...work, accept: overrides?.[kind] }];

@@ -1,4 +1,5 @@
 import { relative } from "node:path";
+import type { HostSettings } from "../../dev/lab/host-settings.js";
 import { buildFabricImageSet, ensureImages } from "../../dev/lab/images/build.js";
 import { couchdbImage } from "../../dev/lab/images/couchdb/image.js";
 import { fabricCaImage } from "../../dev/lab/images/fabric-ca/image.js";
@@ -29,6 +30,8 @@ export interface EnvironmentSpec {
   readonly nodes?: number;
   /** Hosts with a dedicated disk, for the disk-full fault. Default: none. */
   readonly ownDisk?: readonly string[];
+  /** How hosts differ from the default, by name. */
+  readonly settings?: Readonly<Record<string, HostSettings>>;
   /** Returns instructions for installing a missing prerequisite, or undefined if nothing is missing. */
   missingPrerequisite?(): string | undefined;
   /** Builds the prerequisites. @returns the edit to apply to the stack file. Default: no edit */
@@ -174,6 +177,16 @@ export const environmentSpecs: Readonly<Record<EnvironmentName, EnvironmentSpec>
       Object.assign(ordering, { options: { snapshotIntervalSize: "64KiB" } });
       mychannelOf(config).organizations = ["Org1"];
       redefineChaincode(config, { sequence: 1, policy: "OR('Org1MSP.peer')" });
+    },
+  },
+  patched: {
+    ...onRaft,
+    stack: "faults-patched",
+    hosts: ["s1", "s2", "s3"],
+    settings: { s3: { jump: "s1", user: "deploy" } },
+    // The load's clients cannot reach s3, so it has no peer.
+    prepare: async () => (config) => {
+      organizationOf(config, "Org5").peers = { foo27: "s2", bar: "s1" };
     },
   },
   couchdb: {

@@ -6,6 +6,7 @@ export const environmentDescriptions = {
   spare: "Fabric on Raft that can spare any server, 3 hosts",
   small: "Fabric on Raft, 2 hosts",
   onePeer: "Fabric on Raft with one peer and frequent snapshots, 2 hosts",
+  patched: "Fabric on Raft, 3 hosts, one of them behind another and with sudo",
   couchdb: "Fabric on Raft with CouchDB, 4 hosts",
   fabric24: "Fabric 2.4 on Raft with four orderers and retained data, 4 hosts",
   previousRelease: "Fabric, deployed by the previous release, 4 hosts",

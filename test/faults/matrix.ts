@@ -38,6 +38,7 @@ const features: Readonly<Record<string, readonly Cell[]>> = {
   "Migrate from this consensus": [["fabric-upgraded"], ["kafka-migrated"], "n/a", "n/a", "n/a", "n/a", "n/a"],
   "Chaincode from source": ["CI", [], [], ["kubernetes-upgraded"], "n/a", "n/a", "n/a"],
   Hibernate: [["manual"], ["manual"], [], ["manual"], ["manual"], "stub", "stub"],
+  Patch: [["patched"], [], [], "n/a", [], [], []],
   "Rebuild a node": ["CI", ["broker-disks-lost"], "n/a", ["manual"], ["manual"], "stub", "n/a"],
   "Replace a lost server": ["CI", ["manual"], [], [], ["fisco-server-lost"], [], []],
   "`recover quorum`": [["raft-quorum-lost"], "n/a", "n/a", ["kubernetes-quorum-lost"], "n/a", "n/a", "n/a"],

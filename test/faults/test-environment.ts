@@ -335,7 +335,7 @@ async function recreateHosts(
   spec: EnvironmentSpec,
   logProgress: (line: string) => void,
 ): Promise<void> {
-  const { ownDisk = [] } = spec;
+  const { ownDisk = [], settings = {} } = spec;
   Object.assign(process.env, await labEnvironment());
   const present = (await presentHosts(lab)).filter(({ name }) => spec.hosts.includes(name));
   const running = present.filter((host) => host.running).map(({ name }) => name);
@@ -352,7 +352,7 @@ async function recreateHosts(
       logProgress,
     );
   const shared = spec.hosts.filter((name) => !ownDisk.includes(name));
-  await labUp(lab, { names: shared, disk: undefined, promise: spec.capacity, logProgress });
+  await labUp(lab, { names: shared, disk: undefined, promise: spec.capacity, settings, logProgress });
   if (ownDisk.length > 0)
     await labUp(lab, { names: ownDisk, disk: diskSize, promise: undefined, logProgress });
 }

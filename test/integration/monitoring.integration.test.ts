@@ -95,6 +95,7 @@ describe("the alerting rules", { timeout: 300_000 }, () => {
       fires: [],
     },
     { series: { consortium_server_up: "0x130" }, fires: ["unreachable critical"] },
+    { series: { consortium_server_up: "0x130", consortium_server_maintenance: "1x130" }, fires: [] },
     { series: { consortium_server_up: "1 stale" }, fires: ["monitoring-down critical"] },
     { series: down, fires: ["unhealthy warning"] },
     { series: { ...down, ...planned }, fires: [] },

@@ -313,6 +313,7 @@ async function evaluator(
       throw new Error("waiting for the other exporters");
     return networkMetrics(network, {
       reports,
+      own,
       kinds,
       certificates,
       trust,

@@ -1,8 +1,8 @@
 import type { Runtime } from "../../runtime/runtime.js";
 import { affectedChannels, channelsOf } from "../../topology/health/availability/channels.js";
 import type { Outage } from "../../topology/health/availability/evaluate.js";
-import { downMembers, unableToRestart } from "../../topology/health/quorum/health.js";
-import { lossOfStopping } from "../../topology/health/quorum/may-restart.js";
+import { downMembers, leaderOf, unableToRestart } from "../../topology/health/quorum/health.js";
+import { isLossUnavoidable, lossOfStopping } from "../../topology/health/quorum/may-restart.js";
 import type { Plan } from "../../topology/plan/model/plan.js";
 import type { PlannedService } from "../../topology/plan/model/service.js";
 import type { TlsClient } from "../tls-over.js";
@@ -16,6 +16,11 @@ export interface QuorumImpact {
   readonly name: string;
   /** What it would no longer be able to do. */
   readonly losses: readonly string[];
+  /** Whether no repair would avoid these losses. */
+  readonly isUnavoidable: boolean;
+  /** Those of the losses that concern a member which would not start again. */
+  readonly unable: readonly string[];
+  readonly leader: string | undefined;
   /** Its members that are down now, whether they are to be stopped or not. */
   readonly down: ReturnType<typeof downMembers>;
 }
@@ -47,7 +52,14 @@ export async function observeStopImpact(
     const ofSidecars = health.rules.lossWithoutDependants?.(stopping, quorum, health) ?? [];
     const unable = unableToRestart(members, health).map(({ condition }) => condition);
     const losses = [...new Set([...lossOfStopping(quorum, health, members), ...ofSidecars, ...unable])];
-    return { name: quorum.name, losses, down: downMembers(quorum, health) };
+    return {
+      name: quorum.name,
+      losses,
+      isUnavoidable: unable.length === 0 && isLossUnavoidable(quorum, health, members),
+      unable,
+      leader: leaderOf(quorum, health),
+      down: downMembers(quorum, health),
+    };
   });
   const names = stopping.map(({ name }) => name);
   const affected = affectedChannels(plan, channelsOf(plan), names);

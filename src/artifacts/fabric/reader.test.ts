@@ -84,7 +84,10 @@ test.each([
   { type: "gradle", memoryMiB: 512 },
 ] as const)("a path to a $type source is enough, and gets $memoryMiB MiB", async ({ type, memoryMiB }) => {
   const { valid } = await project(minimal[type]).check();
-  expect(valid?.plan.services.find(({ role }) => role === "chaincode")?.limits).toMatchObject({ memoryMiB });
+  const service = valid?.plan.services.find(({ role }) => role === "chaincode");
+  expect(service?.limits).toMatchObject({ memoryMiB });
+  // Without an init process, Node.js ignores SIGTERM.
+  expect(service?.options?.init).toBe(type === "node" || undefined);
   expect(valid?.plan.networks.fabric?.channels[0]?.chaincodes).toMatchObject([
     { version: "1.0", policy: "/Channel/Application/Endorsement" },
   ]);

@@ -13,7 +13,7 @@ import { sleep } from "../../runtime/poll.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { withVolumes } from "../../runtime/volume.js";
 import { outputsOf, type StateExport } from "../../state/export.js";
-import { isDeclarative } from "../../state/phases.js";
+import { blocksNothing, isDeclarative } from "../../state/phases.js";
 import { emptyStatus, statusIn } from "../../state/status.js";
 import { isUpdateUnfinished } from "../../topology/changes/deployed.js";
 import { channelsOf } from "../../topology/health/availability/channels.js";
@@ -144,7 +144,7 @@ async function withProgress(
     .filter(({ phase }) => phase !== "hibernated")
     .map(
       ({ kind, message }): StatusFinding => ({
-        level: isDeclarative({ kind }) ? "warn" : "bad",
+        level: isDeclarative({ kind }) || blocksNothing({ kind }) ? "warn" : "bad",
         subject: kind,
         message,
       }),

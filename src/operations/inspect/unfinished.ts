@@ -6,7 +6,7 @@ import { hasPendingOperations } from "../../state/export.js";
 import { restoreIn } from "../../state/in-progress.js";
 import type { Journal } from "../../state/journal.js";
 import { entryOf, unfinishedIn, unfinishedText } from "../../state/journal.js";
-import { isDeclarative, type OperationKind, type PhaseName } from "../../state/phases.js";
+import { blocksNothing, isDeclarative, type OperationKind, type PhaseName } from "../../state/phases.js";
 import { emptyStatus, networkOf, type Status, statusIn } from "../../state/status.js";
 import { isUpdateUnfinished } from "../../topology/changes/deployed.js";
 import { ledgerMoves, staysOnServer } from "../../topology/changes/ledger-moves.js";
@@ -38,7 +38,7 @@ export function unfinishedWork(
     (hooks) => (state && hooks.inspection.rotations(plan, statusIn(state))) ?? [],
   );
   return [
-    ...(journal ? unfinishedIn(journal) : []).map((one) => ({
+    ...(journal ? [...unfinishedIn(journal), ...journal.entries.filter(blocksNothing)] : []).map((one) => ({
       kind: one.kind,
       phase: one.phase,
       message: unfinishedText(one),
@@ -168,7 +168,9 @@ export async function recommendedCommands(
   const on = (commands: readonly (string | false | undefined)[]) =>
     commands.flatMap((one) => (one ? `${one} --stack ${stackRef.stack}` : []));
   const continuing = (byUpdate: boolean) =>
-    unfinished.filter((one) => isDeclarative(one) === byUpdate).map(({ next }) => next);
+    unfinished
+      .filter((one) => isDeclarative(one) === byUpdate && !blocksNothing(one))
+      .map(({ next }) => next);
   // A backup repairs nothing, so it must not look like the next step during a fault.
   const isOnlyBackupDue =
     findings.some(({ alarm }) => alarm === "backup-overdue") &&
@@ -201,6 +203,7 @@ export async function recommendedCommands(
       state !== undefined && isUpdateUnfinished(statusIn(state)) && "pulumi up",
     ]),
     ...continuing(true),
+    ...unfinished.filter(blocksNothing).map(({ next }) => next),
     ...on([isOnlyBackupDue && "npx consortium backup create"]),
   ];
   return [...new Set(all)];

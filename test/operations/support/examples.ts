@@ -22,6 +22,7 @@ import { recoverQuorumOperation } from "../../../src/operations/fabric/recovery/
 import { unjoinOperation } from "../../../src/operations/fabric/unjoin.js";
 import * as labelled from "../../../src/operations/inspect/labelled.js";
 import type { Operation } from "../../../src/operations/operation.js";
+import { patchOperation } from "../../../src/operations/patch/patch.js";
 import { hibernateOperation, wakeOperation } from "../../../src/operations/power/hibernation.js";
 import { restartOperation } from "../../../src/operations/power/restart.js";
 import { startOperation } from "../../../src/operations/power/start.js";
@@ -42,6 +43,7 @@ import type { PlannedService } from "../../../src/topology/plan/model/service.js
 import { origin, raftChannel } from "../../support/protocols/blocks/network.js";
 import { storedCommand, storedJournal } from "../../support/state/stored.js";
 import { shortName } from "./effects.js";
+import { withFakeJobs } from "./jobs.js";
 import { withKeys } from "./revocations.js";
 import type { FakeStack } from "./stack.js";
 import { stacks } from "./stacks.js";
@@ -169,6 +171,7 @@ export const examples: readonly Example[] = [
   },
   { line: "service stop peer1.org1.example.com", operation: stopOperation },
   { line: "service restart role:orderer", operation: restartOperation },
+  { line: "patch p1 --run true", operation: patchOperation, given: withFakeJobs },
   { line: "network hibernate", operation: hibernateOperation },
   {
     line: "network wake",

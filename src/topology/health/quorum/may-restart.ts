@@ -5,6 +5,7 @@ import {
   degradedMembers,
   downMembers,
   hasInvalidCertificate,
+  isBroken,
   isLockedOut,
   isUp,
   whyDown,
@@ -90,6 +91,18 @@ export function lossOfStopping(
   if (stoppingLive.every((name) => idle.has(name))) return [];
   const { refused, warnings } = health.rules.lossWithout(stoppingLive, { quorum, health, up, idle });
   return refused === undefined ? warnings : [refused];
+}
+
+/**
+ * Checks whether no repair would let the quorum do without these members. The members of other owners are not
+ * observed, so in a shared quorum only its size can prove that.
+ */
+export function isLossUnavoidable(quorum: Quorum, health: Health, stopping: readonly string[]): boolean {
+  const degraded = degradedMembers(quorum, health);
+  const isFaulty = (name: string) => isBroken(quorum, name, health) || degraded.includes(name);
+  if (quorum.members.some(({ name }) => !stopping.includes(name) && isFaulty(name))) return false;
+  const verdict = mayRestart(quorum, health, stopping);
+  return verdict.ok && (!quorum.shared || verdict.warnings.length > 0);
 }
 
 /** Returns the impact of this member being down, regardless of its current state. */

@@ -152,7 +152,7 @@ export function alertRules(subject: AlertSubject): AlertRule[] {
       "critical",
       "1m",
       "server {{ $labels.server }} or its exporter does not respond",
-      `consortium_server_up${health} == 0`,
+      `consortium_server_up${health} == 0 unless on (stack, server) consortium_server_maintenance${health} == 1`,
     ),
     rule(
       "unhealthy",

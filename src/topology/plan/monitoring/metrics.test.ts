@@ -45,6 +45,7 @@ function metricsOf(
   });
   return networkMetrics(network, {
     reports: new Map(reports),
+    own: "a",
     kinds,
     certificates,
     trust: {},
@@ -127,6 +128,7 @@ test.each([
   expect(
     networkMetrics(network, {
       reports,
+      own: "a",
       kinds,
       certificates: [],
       trust: {},
@@ -174,6 +176,7 @@ test.each([
   expect(
     networkMetrics(network, {
       reports,
+      own: "a",
       kinds,
       certificates: [],
       trust: {},
@@ -187,6 +190,7 @@ test.each([
 test("a quorum is unknown if its exporters do not report, but not if they report its members as down", () => {
   const readings = {
     reports: new Map(),
+    own: "a",
     kinds,
     certificates: [],
     trust: {},
@@ -229,3 +233,24 @@ test.each([
   const samples = metricsOf("abc", signals, "one", [certificate]).matchAll(/^consortium_export_.* (\d+)$/gm);
   expect([...samples].map(([, value]) => Number(value))).toEqual(seconds);
 });
+
+test.each([
+  { announcer: "a", values: [1, 0] },
+  { announcer: "b", values: [0, 1] },
+])(
+  "if $announcer announces that c is off, its maintenance and the unplanned faults are $values",
+  ({ announcer, values }) => {
+    const member = { serves: true, heights: {} };
+    const reports = new Map(
+      ["a", "b"].map((name) => {
+        const signals = name === announcer ? { "monitoring.server.c": nowMs + 1000 } : {};
+        return [name, { services: { [name]: { passes: true, member } }, signals }];
+      }),
+    );
+    const readings = { certificates: [], trust: {}, disagreements: [], startedMs: 0, nowMs };
+    const found = networkMetrics(network, { ...readings, reports, own: "a", kinds }).matchAll(
+      /^consortium_(?:server_maintenance\{server="c"|quorum_unplanned_faults\{.*)\} (.*)/gm,
+    );
+    expect([...found].map(([, value]) => Number(value))).toEqual(values);
+  },
+);

@@ -15,6 +15,7 @@ import type { Disagreement } from "./validations.js";
 /** The metrics of the evaluating exporter, with their help texts. Each has the prefix `consortium_`. */
 const help = {
   server_up: "Whether the server's exporter responds",
+  server_maintenance: "Whether a command has announced that the server may be down",
   disk_read_only: "Whether a data disk accepts no writes",
   service_up: "Whether the service responds, and takes part in its quorum",
   service_disk_failing: "Whether a write to the disk of the quorum member fails or hangs",
@@ -51,6 +52,8 @@ type Sample = readonly [
 export interface Readings {
   /** The recent reports, by server. */
   readonly reports: ReadonlyMap<string, ExporterReport>;
+  /** The server that evaluates them. Only its signals can concern another server. */
+  readonly own: string;
   /** The rules of each quorum type, and the result for a member that does not respond. */
   readonly kinds: ReadonlyMap<string, { readonly rules: QuorumRules; readonly silent: object }>;
   readonly certificates: readonly MonitoredCertificate[];
@@ -94,12 +97,19 @@ export function networkMetrics(
       own.map((labels) => [labels.service, { labels, report: reports.get(server) }] as const),
     ),
   );
-  const isAnnounced = (work: "maintenance" | "outage", name: string) => {
-    const until = numberIn(services.get(name)?.report?.signals[signalName[work](name)]);
+  const isActive = (report: ExporterReport | undefined, signal: string) => {
+    const until = numberIn(report?.signals[signal]);
     return until > nowMs && until <= nowMs + maintenanceMs + skewMs;
   };
-  const isPlanned = (name: string) => isAnnounced("maintenance", name);
-  const samples: Sample[] = exporters.map(({ server }) => ["server_up", { server }, reports.has(server)]);
+  const isAnnounced = (work: "maintenance" | "outage", name: string) =>
+    isActive(services.get(name)?.report, signalName[work](name));
+  const mayBeDown = (server = "") => isActive(reports.get(readings.own), signalName.server(server));
+  const isPlanned = (name: string) =>
+    isAnnounced("maintenance", name) || mayBeDown(services.get(name)?.labels.server);
+  const samples = exporters.flatMap(({ server }): Sample[] => [
+    ["server_up", { server }, reports.has(server)],
+    ["server_maintenance", { server }, mayBeDown(server)],
+  ]);
   for (const [server, { readOnly = {} }] of reports)
     for (const [disk, value] of Object.entries(readOnly).slice(0, maxDisks))
       samples.push(["disk_read_only", { server, disk: disk.slice(0, 200) }, value === true]);

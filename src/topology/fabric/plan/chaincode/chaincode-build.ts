@@ -20,10 +20,14 @@ export function chaincodeImage(
   return image ?? `${name}${isNext ? ".next" : ""}.${channel}`;
 }
 
+/** Returns the type of the stack's own recipe that builds a chaincode, if one does. */
+export function recipeTypeOf({ build }: ChaincodeSettings) {
+  return build?.dockerfile === undefined ? build?.type : undefined;
+}
+
 /** Returns the minimum default memory limit of a chaincode's containers. The tiers are sized for Go. */
-export function minimumMemoryMiB({ build }: ChaincodeSettings): number {
-  const type = build?.dockerfile === undefined ? build?.type : undefined;
-  return { go: 0, node: 256, maven: 512, gradle: 512 }[type ?? "go"];
+export function minimumMemoryMiB(settings: ChaincodeSettings): number {
+  return { go: 0, node: 256, maven: 512, gradle: 512 }[recipeTypeOf(settings) ?? "go"];
 }
 
 /** A server's nodes must keep running during a build. Other machines have limits only if the stack file sets one. */

@@ -7,7 +7,7 @@ import { byName, defaultMspId, sortedEntries } from "../../../plan/names.js";
 import type { FabricContext } from "../context.js";
 import type { PeerMember } from "../peer.js";
 import type { PeerOnServer, PlannedChaincode, PlannedChannel } from "../types.js";
-import { chaincodeImage, minimumMemoryMiB, type NamedChaincode } from "./chaincode-build.js";
+import { chaincodeImage, minimumMemoryMiB, type NamedChaincode, recipeTypeOf } from "./chaincode-build.js";
 import { chaincodePort } from "./chaincode-port.js";
 import { planCollections } from "./collection-defaults.js";
 import { chaincodeHostPlaceholder, chaincodePackage } from "./package.js";
@@ -206,6 +206,8 @@ export function planChaincodeServices(
             files: [],
             limits: { ...limits, memoryMiB: Math.max(limits.memoryMiB, minimumMemoryMiB(settings)) },
             stopSeconds: 10,
+            // Node.js's shim has no handler for SIGTERM, so it would ignore the signal as the container's first process.
+            ...(recipeTypeOf(settings) === "node" && { options: { init: true } }),
             ready: [{ kind: "listens", port }],
           };
         });
