@@ -150,6 +150,8 @@ export class SshPool {
 
   async #dialOnce(target: SshTarget, options: ConnectionOptions, closed: () => void): Promise<SshConnection> {
     const sock = target.jump === undefined ? undefined : await this.#through(target.jump, target, options);
+    // A jump host only half-closes the channel of a server that has gone, and ssh2 then sends no more keepalives.
+    sock?.once("end", () => sock.destroy());
     const client = await connect(target, {
       signal: this.#stop.signal,
       ...(options.credentials === undefined ? {} : { credentials: options.credentials }),

@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Duplex } from "node:stream";
 import { Readable } from "node:stream";
+import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import {
   newKey,
@@ -169,6 +170,23 @@ describe.each(servers)("on $server", ({ start }) => {
     server.breakConnections();
     await failed;
     expect((await connection.exec("echo again")).stdout).toBe("again\n");
+  });
+
+  test("as a jump host, it lets a connection be reopened after the server behind it has rebooted", async () => {
+    const behind = await startServer({ authorized: agent.publicKey });
+    const connection = pool.link(
+      { ...behind.target, jump: server.target },
+      { credentials: { agentSocket: agent.socket } },
+    );
+    await connection.exec("true");
+    // Any data in flight would cause a reset, after which the jump host closes the channel itself.
+    await sleep(500);
+    behind.breakConnections();
+    await sleep(1000);
+    await expect
+      .poll(() => connection.exec("echo again").then(({ stdout }) => stdout, String), { timeout: 10_000 })
+      .toBe("again\n");
+    await behind.close();
   });
 
   test("through a jump host, both host keys are verified", async () => {
