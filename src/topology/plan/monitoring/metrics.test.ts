@@ -254,3 +254,19 @@ test.each([
     expect([...found].map(([, value]) => Number(value))).toEqual(values);
   },
 );
+
+test.each([
+  { signals: {}, isReported: true },
+  { signals: { "monitoring.server.b": nowMs + 1000 }, isReported: false },
+])(
+  "with the signals $signals, a node that does not reach b is reported: $isReported",
+  ({ signals, isReported }) => {
+    const reports = new Map<string, ExporterReport>([
+      ["a", { services: { a: { passes: true, unreached: ["b"] } }, signals }],
+      ["b", { services: { b: { passes: true } }, signals: {} }],
+    ]);
+    const readings = { certificates: [], trust: {}, disagreements: [], startedMs: 0, nowMs };
+    const text = networkMetrics(network, { ...readings, reports, own: "a", kinds });
+    expect(text.includes('consortium_service_unreached{service="a",other="b"} 1')).toBe(isReported);
+  },
+);

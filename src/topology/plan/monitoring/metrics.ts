@@ -163,7 +163,9 @@ export function networkMetrics(
       );
     }
 
-  samples.push(...channelSamples(channels, services, { quorums: observed, heights: readings.heights }));
+  samples.push(
+    ...channelSamples(channels, services, isPlanned, { quorums: observed, heights: readings.heights }),
+  );
 
   for (const [name, { labels, report }] of services)
     if (report?.services[name])
@@ -183,6 +185,7 @@ export function networkMetrics(
 function channelSamples(
   channels: MonitoredNetwork["channels"],
   services: ReadonlyMap<string, { readonly report: ExporterReport | undefined }>,
+  isPlanned: (service: string) => boolean,
   { quorums, heights }: Pick<ChannelObservation, "quorums" | "heights">,
 ): Sample[] {
   const faults = new Map<string, Fault>();
@@ -200,7 +203,10 @@ function channelSamples(
     }),
   );
   const apart = [...unreached].flatMap(([service, others]) =>
-    others.map((other): Sample => ["service_unreached", { service, other }, true]),
+    // The last report of a server that has been switched off still says that its nodes run.
+    others
+      .filter((other) => !isPlanned(other))
+      .map((other): Sample => ["service_unreached", { service, other }, true]),
   );
   const ofChannels = channels.flatMap((channel): Sample[] => {
     let state = "unknown";
