@@ -2,13 +2,8 @@ import type { HostOrPod } from "../runtime/pod.js";
 import { messageOf } from "../runtime/ssh/errors.js";
 import type { Plan } from "../topology/plan/model/plan.js";
 import type { PlannedService } from "../topology/plan/model/service.js";
-import {
-  affectedBy,
-  announcing,
-  evaluatingServer,
-  maintenanceMs,
-  signalName,
-} from "../topology/plan/monitoring/signals.js";
+import { evaluatingServer } from "../topology/plan/monitoring/roles.js";
+import { affectedBy, announcing, maintenanceMs, signalName } from "../topology/plan/monitoring/signals.js";
 import { serverOf } from "./gates/member.js";
 
 /** A silence outlives a killed operation by this long at most, so that a lost quorum still notifies within 90 s. */

@@ -6,7 +6,7 @@ import { messageOf } from "../../runtime/ssh/errors.js";
 import { commandLine } from "../../runtime/ssh/quote.js";
 import type { JournalEntry } from "../../state/journal.js";
 import type { Plan } from "../../topology/plan/model/plan.js";
-import { evaluatingServer } from "../../topology/plan/monitoring/signals.js";
+import { evaluatingServer } from "../../topology/plan/monitoring/roles.js";
 import { observeContainers } from "../command-context.js";
 import { UsageError } from "../errors.js";
 import { restartObstacles } from "../networks.js";

@@ -61,3 +61,8 @@ export function isMonitoringOnly({ services }: Pick<Plan, "services">, server: s
   const own = servicesOn(services, server);
   return own.length > 0 && own.every(({ phase }) => phase === monitoringPhase);
 }
+
+/** Returns the server whose exporter evaluates the reports of all, if the stack has monitoring. */
+export function evaluatingServer({ monitoring }: Pick<Plan, "monitoring">): string | undefined {
+  return monitoring?.targets.find(({ path }) => path === "/metrics")?.server;
+}

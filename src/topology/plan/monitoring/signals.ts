@@ -3,8 +3,6 @@
  * records. This needs no access to Alertmanager, so it also works with the user's own, and while it is down.
  */
 
-import type { PlannedMonitoring } from "./types.js";
-
 /** The longest that planned work silences a service, which is the longest that a backup keeps it stopped. */
 export const maintenanceMs = 600_000;
 
@@ -39,14 +37,9 @@ export const signalName = {
   maintenance: (service: string) => `${signalPrefix}maintenance.${service}`,
   /** Until when a service may be down, even if that stops its quorum. */
   outage: (service: string) => `${signalPrefix}outage.${service}`,
-  /** Until when a server may be down with its services. It is stored on the {@link evaluatingServer}. */
+  /** Until when a server may be down with its services. It is stored on the server that evaluates the reports. */
   server: (server: string) => `${signalPrefix}server.${server}`,
 } as const;
-
-/** Returns the server whose exporter evaluates the reports of all, if the stack has monitoring. */
-export function evaluatingServer({ monitoring }: { readonly monitoring?: PlannedMonitoring }) {
-  return monitoring?.targets.find(({ path }) => path === "/metrics")?.server;
-}
 
 /** Returns the signals that announce work on these services until that time. Maintenance ends an earlier outage. */
 export function announcing(work: "maintenance" | "outage", services: readonly string[], until: number) {
