@@ -28,6 +28,7 @@ describe("the alerting rules", { timeout: 300_000 }, () => {
   const { networks, thresholds } = fabricPlanOf(referenceStack(), "prod");
   const subject: AlertSubject = {
     stack: "prod",
+    tier: "production",
     backup: { maxAgeMs: 3_600_000 },
     networks,
     thresholds,
@@ -153,6 +154,13 @@ describe("the alerting rules", { timeout: 300_000 }, () => {
       minute: 62,
       fires: ["backup-overdue warning"],
     },
+    { series: { 'consortium_maintain_attention{step="backup"}': "0x20" }, fires: [] },
+    {
+      series: { 'consortium_maintain_attention{step="backup"}': "1x20" },
+      fires: ["maintain-failed warning"],
+    },
+    { series: { consortium_maintain_timestamp_seconds: "-170000x20" }, fires: [] },
+    { series: { consortium_maintain_timestamp_seconds: "-180000x20" }, fires: ["maintain-overdue warning"] },
     {
       series: { ...scraped, 'chaincode_launch_failures{service="b"}': "_x9 1x10" },
       fires: ["chaincode-failures warning"],

@@ -53,7 +53,7 @@ consortium:gate:Ready:
   peers-Org1-ready: 7fc607bb19065a1d
   peers-Org5-ready: 0a08a139f33a5893
 consortium:gate:Service:
-  exporter-ready: b9b066f36ce2e718
+  exporter-ready: e91766b927e59a5e
   mycc-23664-mychannel-bar.org5.example.com-ready: 801692eb373be2c7
   mycc-23664-mychannel-foo27.org5.example.com-ready: 82fa85ecf7030f99
   mycc-23664-mychannel-peer0.org1.example.com-ready: 40af5f536f06f712
@@ -72,7 +72,7 @@ consortium:kubernetes:PodRevision:
   peer0.org1.example.com-pod: 7cad9be2af278e62
 kubernetes:apps/v1:Deployment:
   bar-org5-example-com-23664: 41d40a01b00324df
-  exporter: b02082ec890c11b3
+  exporter: 9ca6e1bf02b297ae
   foo27-org5-example-com-23664: ff6cd91145ed0f8a
   peer0-org1-example-com-23664: c5c106a3669857a8
 kubernetes:apps/v1:StatefulSet:
@@ -94,7 +94,7 @@ kubernetes:core/v1:PersistentVolumeClaim:
 kubernetes:core/v1:Secret:
   bar-org5-example-com: 453e6ac3877f8076
   consortium-operations: 28914a8e376cdd81
-  exporter: 0416af65740687e5
+  exporter: 5113106d7680ef08
   foo27-org5-example-com: 86387f43848e54cf
   orderer0-example-com: c91564b8679d390a
   orderer1-example-com: fd59acff0aa6c4db

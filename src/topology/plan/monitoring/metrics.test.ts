@@ -153,6 +153,11 @@ test.each([
     signals: { "monitoring.backup": nowMs },
     expected: /^consortium_backup_timestamp_seconds\{\} 5$/m,
   },
+  {
+    given: "a step of maintain that needs a person",
+    signals: { "monitoring.maintain": nowMs, "monitoring.maintain.renewal": nowMs },
+    expected: /^consortium_maintain_attention\{step="renewal"\} 1$/m,
+  },
   { given: "an object as a height", heights: { two: object }, expected: /^consortium_ledger_height.* NaN$/m },
   {
     given: "an outage of a member that is up",
