@@ -295,8 +295,10 @@ describe.runIf(fabricCaPrograms)("with Fabric CA and its client,", { timeout: 30
     const url = `${profile.certificateAuthorities?.[name]?.url}`.replace("//", "//ann:secret@");
     await client("enroll");
     await client("register --id.name ann --id.secret secret --id.attrs role=buyer:ecert");
-    await client(`enroll --url ${url} --mspdir ${container.root}/ann --csr.names OU=admin`);
-    const { subject } = new X509Certificate(readFileSync(join(container.root, "ann/signcerts/cert.pem")));
+    await client(
+      `enroll --url ${url} --home ${container.root}/ann --tls.certfiles ${home}/ca/tlsca.pem --csr.names OU=admin`,
+    );
+    const { subject } = new X509Certificate(readFileSync(join(container.root, "ann/msp/signcerts/cert.pem")));
     expect(subject.match(/OU=\w+/g)).toEqual(["OU=client"]);
 
     const stack = stackLogin(ca.key).name;
