@@ -99,7 +99,7 @@ test("the certificates of a killed update are recorded by the next one, which re
     .split("\n");
   // Only a preview prints the transactions.
   const summary = expect.arrayContaining([...(printed ?? []), expect.stringMatching(/^ledger channel ch0/)]);
-  expect(printed).toContain("setting fabric.certificates.renewBefore: unset → 31535999s");
+  expect(printed).toContainEqual(expect.stringMatching(/^renew Admin@example.com, /));
   expect(records.map(({ update }) => update)).toEqual([{ commit, dirty: true, summary }]);
 });
 

@@ -82,7 +82,8 @@ function appendNew(location: RecordLocation, acts: readonly Act[], certificates:
   const keyOf = (one: Partial<Record<keyof Act, unknown>>) => JSON.stringify([one.kind, one.arguments]);
   return withAuditLog(location, async (log) => {
     const { lines, errors } = await log.readEvents();
-    const responding = location.cluster ? 1 : location.servers.length - errors.length;
+    // A namespace has one log, and no server.
+    const responding = Math.max(1, location.servers.length - errors.length);
     const copies = Map.groupBy(lines, ({ line }) => keyOf(parseJsonFields(line)));
     const missing = certificates.filter(
       (one) => new Set(copies.get(keyOf(one))?.map(({ server }) => server)).size <= responding / 2,
