@@ -23,7 +23,7 @@ const fabricCa = {
   cpus: 0.25,
   memoryMiB: 256,
   diskMiB: 1 * GiB,
-  source: "measured 40 MB, and 2 KB of disk for each certificate",
+  source: "measured 11 MB, and 1 MB of disk, with 500 users",
 };
 
 /** Resource limits of the Fabric roles by tier. */

@@ -118,14 +118,25 @@ async function enrollAndRevoke(stage: ScenarioContext, count: number) {
 
 type Enrolled = Awaited<ReturnType<typeof enrollAndRevoke>>;
 
-/** Runs `maintain`, which must do this step, and fail none. */
-async function maintain({ testEnv, findings }: ScenarioContext, expected: string): Promise<void> {
+/** Runs `maintain`, which must do one step. @param attention the steps that must ask for a person */
+async function maintain(
+  { testEnv, findings }: ScenarioContext,
+  expected: string,
+  attention: readonly string[] = [],
+): Promise<void> {
   const begun = Date.now();
   const { code, stdout, stderr } = await testEnv.stack.tryConsortium("maintain", "--yes");
   const { steps = [] } = JSON.parse(stdout || "{}") as { steps?: Record<"step" | "result", string>[] };
-  const done = steps.filter(({ result }) => result === "done").map(({ step }) => step);
+  const stepsWith = (wanted: string) =>
+    steps.filter(({ result }) => result === wanted).map(({ step }) => step);
+  const done = stepsWith("done");
   findings.note(`maintain in ${secondsSince(begun)} s: ${done.join(", ")}`);
-  findings.expect(code === 0 && done.includes(expected), `maintain: exit status ${code}\n${stdout}${stderr}`);
+  findings.expect(
+    code === (attention.length > 0 ? 3 : 0) &&
+      done.includes(expected) &&
+      isDeepStrictEqual(stepsWith("attention"), attention),
+    `maintain: exit status ${code}\n${stdout}${stderr}`,
+  );
 }
 
 /** Lets `maintain` renew the CA's TLS certificate, which the application's bundle must still verify. */
@@ -217,8 +228,8 @@ export const fabricCaRestored: Scenario = {
           ),
         );
       const before = await starts();
-      // No backup is due, which would restart nodes.
-      await maintain(stage, "revocations");
+      // The revocation makes a backup due. That would stop the only peer, so maintain leaves it to a person.
+      await maintain(stage, "revocations", ["backup"]);
       findings.expect(isDeepStrictEqual(before, await starts()), "maintain has restarted a container");
       await expectPublished(stage, enrolled);
 
