@@ -766,7 +766,7 @@ describe("the help", () => {
   test("for `audit` lists the audited commands", () => {
     const [events] = [...commands.values()].filter((one) => one.name() === "audit").map(helpOf);
     expect(events).toContain(
-      "\n  images pin\n  images export\n  monitoring test\n  monitoring export\n  ledger verify --write\n  chaincode invoke\n  shell\n  sdk\n  service restart\n",
+      "\n  images pin\n  images export\n  monitoring test\n  monitoring export\n  ledger verify --write\n  chaincode invoke\n  shell\n  sdk\n  maintain\n  service restart\n",
     );
   });
 });
