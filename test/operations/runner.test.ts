@@ -50,7 +50,7 @@ const recoveries = ["recover node", "recover quorum", "restore-service", "certs 
 
 test.each([
   { entry: "hibernate:hibernated", allowed: ["hibernate", "wake", "stop", "backup prune"] },
-  { entry: "patch:patch", allowed: commandKinds },
+  { entry: "patch:patch", allowed: examples.map(({ operation }) => operation.kind) },
   { entry: "migrate:copy", allowed: ["migrate", "backup prune"] },
   { entry: "recover node:rebuild", allowed: [...power, ...recoveries, "backup create", "backup prune"] },
   { entry: "recover quorum:copy", allowed: ["recover quorum", "backup prune"] },
