@@ -98,6 +98,7 @@ const examples: Readonly<Record<string, Settings>> = {
   "overrides.NAME": { overrides: { peer: { memory: "8GiB", env: { GOMEMLIMIT: "6GiB" } } } },
   backup: backup({ env: { AWS_ACCESS_KEY_ID: secret, AWS_SECRET_ACCESS_KEY: secret } }),
   "backup.retention": backup({ retention: { daily: 14, monthly: 12 } }),
+  "backup.window": backup({ window: { days: ["Sun"], from: "01:00", until: "05:00" } }),
   "backup.prune": backup({ prune: { env: { AWS_ACCESS_KEY_ID: secret, AWS_SECRET_ACCESS_KEY: secret } } }),
   monitoring: { monitoring: { server: "s4", retention: "720h", alertmanagerConfig: secret } },
   thresholds: { thresholds: { diskWarning: 75, diskCritical: 90 } },

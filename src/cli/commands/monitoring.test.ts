@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { testCa } from "../../../test/support/test-ca.js";
 import { fabricPlanOf, referenceStack } from "../../../test/support/topology/stack.js";
+import * as exported from "../../operations/inspect/exports.js";
 import * as open from "../../operations/stack/open.js";
 import * as state from "../../operations/stack/state.js";
 import type { CliCommand } from "../command.js";
@@ -24,9 +25,11 @@ async function exportWithKey(monitoringServer = "p1"): Promise<string> {
   };
   const desired = async () => ({ plan: fabricPlanOf(settings, "prod") });
   vi.spyOn(open, "openStack").mockReturnValue({ desired } as never);
+  const recorded = vi.spyOn(exported, "recordExport").mockResolvedValue();
   vi.spyOn(state, "readOutput").mockResolvedValue({ ca: ca.certificate, certificate, key });
   const context = { stackRef: { stack: "prod" }, options: { withKey: true }, show() {} };
   await (await exportFiles.run(context as never, directory as never)).change?.apply();
+  expect(recorded).toHaveBeenLastCalledWith(context.stackRef, "monitoring client", certificate);
   return key;
 }
 

@@ -36,7 +36,13 @@ test("the saved project installs without the original directory, a registry or n
   const stackRef = { stack: "prod", label: "prod", folder, file: join(folder, "Pulumi.prod.yaml") };
   const project = join(
     saved,
-    (await copyProjectFiles(stackRef, { ...settingsOf(referenceStack()), servers: {} }, saved)).project,
+    (
+      await copyProjectFiles(
+        stackRef,
+        { ...settingsOf(referenceStack()), servers: {} },
+        { target: saved, stackFile: stackRef.file },
+      )
+    ).project,
   );
   await rm(lost, { recursive: true });
   expect(await npm(project, "ci")).toContain("added 1 package");
@@ -54,6 +60,10 @@ test.each([
   await writeFile(join(folder, "package.json"), JSON.stringify({ dependencies: { consortium } }));
   for (const name of [lock, "consortium.tgz"]) await writeFile(join(folder, name), "");
   const stackRef = { stack: "prod", label: "prod", folder, file: join(folder, "Pulumi.prod.yaml") };
-  await copyProjectFiles(stackRef, { ...settingsOf(referenceStack()), servers: {} }, join(folder, "saved"));
+  await copyProjectFiles(
+    stackRef,
+    { ...settingsOf(referenceStack()), servers: {} },
+    { target: join(folder, "saved"), stackFile: stackRef.file },
+  );
   expect(await readdir(join(folder, "saved"))).toEqual([".npmrc", "consortium.tgz", "package.json", lock]);
 });

@@ -11,7 +11,8 @@ async function backUp(files: Files) {
   const folder = original.directory;
   if (!settings) throw new Error("invalid stack");
   const stackRef = { stack: "test", label: "test", folder, file: join(folder, "Pulumi.test.yaml") };
-  return { original, copy, saved: await copyProjectFiles(stackRef, settings, copy.directory) };
+  const places = { target: copy.directory, stackFile: stackRef.file };
+  return { original, copy, saved: await copyProjectFiles(stackRef, settings, places) };
 }
 
 test("a saved workspace gives the same build", async () => {
