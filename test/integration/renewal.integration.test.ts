@@ -66,7 +66,11 @@ test("a renewal changes only certificates and their containers, whatever the sta
     ([name, { certificate }]) => certificate !== before.previous.keyResources.get(name)?.certificate,
   );
   expect(renewed.map(([name]) => name.replace(/-cert$/, "")).sort()).toEqual(before.due);
-  const decrypted = await stack.pulumi("stack", "export", "--show-secrets");
+  const { resources } = JSON.parse(await stack.pulumi("stack", "export", "--show-secrets")).deployment;
+  // The engine gives the stack's configuration to the default provider of that name, which ignores it.
+  const decrypted = JSON.stringify(
+    resources.filter(({ type }: { type: string }) => type !== "pulumi:providers:consortium"),
+  );
   expect([decrypted.includes("TOKEN=deployed-secret"), decrypted.includes("pending-secret")]).toEqual([
     true,
     false,
