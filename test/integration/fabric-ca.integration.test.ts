@@ -222,7 +222,8 @@ describe.each([
     expect(await container.compare()).toEqual({ added: [], hasLost: false });
     const [ann, bob, cy, dan] = await Promise.all(["ann, of sales", "bob", "cy", "dan"].map(register));
     const anns = [await container.enroll(ann), await container.enroll(ann)];
-    const [lostKey, keptKey] = [await container.enroll(cy), await container.enroll(cy)];
+    const lostKey = await container.enroll(cy);
+    const keptKey = await container.enroll(cy);
     await container.enroll(dan);
     const restore = await container.backUp();
 

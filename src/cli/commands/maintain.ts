@@ -46,7 +46,7 @@ Exit status:
   dryRun: "show what is due without changing anything",
   json: "print the result as JSON {stack, steps: [{step, result, problems}]}; progress goes to stderr",
   async run({ stackRef, options, show }) {
-    const deployed = await deployedStack(stackRef);
+    const deployed = await openDeployed(stackRef);
     if (!deployed)
       return {
         report: { stack: stackRef.stack, steps: [] },
@@ -55,7 +55,7 @@ Exit status:
     const apply = () =>
       ConnectionPool.during(
         (connections) =>
-          runSteps({
+          maintainOnce({
             ...deployed,
             publication: dailyPublication(deployed.plan),
             connections,
@@ -69,7 +69,7 @@ Exit status:
 };
 
 /** Returns the deployed plan. The logins are those of the stack file, unless an edit has made that invalid. */
-async function deployedStack(given: StackRef) {
+async function openDeployed(given: StackRef) {
   const state = await exportState(given);
   const { settings } = statusIn(state);
   if (!settings) return undefined;
@@ -88,7 +88,14 @@ type Run = Omit<StepContext, "record" | "unavailable" | "run">;
 
 const neverRun: MaintainRecord = { timeMs: 0, attention: [], prunedMs: 0, rehearsedMs: 0 };
 
-async function runSteps(given: Run): Promise<Outcome> {
+type NamedResult = Required<StepResult> & { readonly step: MaintainStep };
+
+async function maintainOnce(given: Run): Promise<Outcome> {
+  const record = (await readRecord(given)) ?? neverRun;
+  return conclude(given, record, await runSteps(given, record));
+}
+
+async function runSteps(given: Run, record: MaintainRecord): Promise<NamedResult[]> {
   const { stackRef, plan, show, isDryRun } = given;
   let { state } = given;
   const run: StepContext["run"] = async (operation, args) => {
@@ -104,16 +111,24 @@ async function runSteps(given: Run): Promise<Outcome> {
       return resultOf(outcome);
     });
   };
-  const record = (await readRecord(given)) ?? neverRun;
   const unavailable: string[] = [];
-  const results: (Required<StepResult> & { readonly step: MaintainStep })[] = [];
+  const results: NamedResult[] = [];
   for (const step of maintainSteps) {
     const { result, problems = [] } = await steps[step]({ ...given, state, record, unavailable, run }).catch(
       (error: unknown): StepResult => ({ result: "failed", problems: [messageOf(error)] }),
     );
     results.push({ step, result, problems });
   }
+  return results;
+}
 
+/** Records a run, unless it is a dry run, and returns its report. @param record that of the run before */
+async function conclude(
+  given: Run,
+  record: MaintainRecord,
+  results: readonly NamedResult[],
+): Promise<Outcome> {
+  const { stackRef, isDryRun } = given;
   const having = (...wanted: readonly StepResult["result"][]) =>
     results.filter(({ result }) => wanted.includes(result)).map(({ step }) => step);
   const timeMs = Date.now();

@@ -37,11 +37,11 @@ test("a backup saves it alone, which is no outage", () => {
 });
 
 test("it cannot move to another server, which would start it without its database", () => {
-  const [before, after] = ["p1", "p2"].map((server) => {
+  const identitiesOn = (server: string) => {
     const { settings, plan } = planned(server);
     return plannedIdentities(settings as never, plan);
-  });
-  expect(identityChanges(before, after)).toMatchObject([
+  };
+  expect(identityChanges(identitiesOn("p1"), identitiesOn("p2"))).toMatchObject([
     { path: "fabric.organizations.Org1.fabricCa.server", allowed: "p1" },
   ]);
 });
