@@ -90,7 +90,10 @@ describe("init", () => {
   test("adds a stack or the workflows to a project, and overwrites nothing", () => {
     run("grown", cli, "init", "--servers", "4");
     const second = run("grown", cli, "init", "--servers", "4", "--stack", "two", "--json", "--dry-run");
-    expect(JSON.parse(second.text).others).toEqual([]);
+    expect(JSON.parse(second.text).others).toEqual([
+      "systemd/consortium-grown-two.service",
+      "systemd/consortium-grown-two.timer",
+    ]);
     expect(run("grown", cli, "init", "--github")).toEqual(succeeds("Created .github/workflows/preview.yml"));
     writeFileSync(join(project, "grown/.github/workflows/up.yml"), "edited");
     expect(run("grown", cli, "init", "--github")).toEqual(fails("already exist: .github/workflows/up.yml."));
