@@ -21,6 +21,7 @@ function loseEverything(stack: FakeStack): void {
   stack.storage.contents.clear();
   stack.resources = [];
   stack.events = [];
+  stack.signals = {};
   rmSync(join(stack.folder, ".consortium"), { recursive: true });
 }
 
@@ -39,6 +40,19 @@ test("after a total loss, a restore of any backup brings back the entries of all
     "backup create done restored",
     "backup restore done live",
   ]);
+});
+
+test("after a total loss, the servers know again when the exported certificates expire", async () => {
+  const stack = new FakeStack();
+  const signals = { "monitoring.export.Admin_org1.example.com.0123456789abcdef": Date.parse("2030-01-01") };
+  stack.store("consortium-dev", "pulumi:pulumi:Stack", {
+    certificates: { "Admin@org1.example.com": "2031-01-01" },
+  });
+  stack.signals = { ...signals };
+  await stack.expectSuccess("backup create");
+  loseEverything(stack);
+  await stack.expectSuccess("backup restore latest");
+  expect(stack.signals).toEqual(signals);
 });
 
 test("a restore in place adds no entry that the servers have", async () => {

@@ -8,7 +8,12 @@ import { storedRecord, storedResource } from "../../../test/support/state/stored
 import { testCa } from "../../../test/support/test-ca.js";
 import { referenceStack } from "../../../test/support/topology/stack.js";
 import { namespaceRecordStore } from "../../actions/kubernetes/record-store.js";
-import { exportFindings, outdatedExports, replicateExports } from "../../operations/inspect/exports.js";
+import {
+  exportFindings,
+  outdatedExports,
+  readExports,
+  replicateExports,
+} from "../../operations/inspect/exports.js";
 import { openStack } from "../../operations/stack/open.js";
 import { enroll, signWithKey } from "../../protocols/fabric/pki/certificate.js";
 import { summarize } from "../../protocols/formats/certificate-summary.js";
@@ -169,7 +174,10 @@ test("one server suffices for an export, and the others get its record later", a
   await exportTo("shop");
   off = [];
   expect(await states()).toEqual([]);
-  await replicateExports({ plan, connections }, statusIn(pulumi.state));
+  await replicateExports(
+    { plan, connections },
+    await readExports({ plan, connections }, statusIn(pulumi.state)),
+  );
   off = ["up1"];
   expect(await states()).toEqual([]);
   wait(340);
@@ -189,7 +197,10 @@ test.each(["99999999999999", "text", ""])(
     const signal = exportSignal(identity, summarize(first.certificate).key);
     writeFileSync(join(signalsOn("down1"), signal), `${text}\n`);
     deploy(renewed);
-    await replicateExports({ plan, connections }, statusIn(pulumi.state));
+    await replicateExports(
+      { plan, connections },
+      await readExports({ plan, connections }, statusIn(pulumi.state)),
+    );
     expect(await states()).toEqual(["renewed"]);
   },
 );

@@ -23,6 +23,8 @@ const manifest = z.object({
   secretsProvider: z.string().optional(),
   /** Set if that snapshot has the audit log. */
   hasAuditLog: z.boolean().optional(),
+  /** When the certificates that applications hold expire. Each key becomes a file name on the servers. */
+  exports: z.record(z.string().regex(/^\w[\w.-]*$/), z.number()).optional(),
   snapshots: z.array(
     z.object({
       repository: z.string(),

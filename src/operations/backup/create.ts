@@ -16,6 +16,7 @@ import { stackRepository } from "../../topology/plan/backup.js";
 import { signalName } from "../../topology/plan/monitoring/signals.js";
 import type { CommandContext } from "../command-context.js";
 import { StateLockedError } from "../errors.js";
+import { readExports } from "../inspect/exports.js";
 import { cliCommand, type OperationRequest, operation, Refused } from "../operation.js";
 import { startWaves } from "../power/power.js";
 import { readDeployedState } from "../stack/current-state.js";
@@ -218,6 +219,7 @@ async function createBackup(
     ...about,
     secretsProvider,
     hasAuditLog: true,
+    exports: await readExports({ plan, connections }, statusIn(state)),
     ...project,
     ...saved,
   };

@@ -1,11 +1,13 @@
 /** The phases of the restore of a whole network. */
 
+import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { logProgress } from "../../runtime/scope.js";
 import type { StateExport } from "../../state/export.js";
 import type { PhaseName } from "../../state/phases.js";
 import { networkOf } from "../../state/status.js";
 import { savedServices } from "../../topology/plan/backup.js";
 import type { Plan } from "../../topology/plan/model/plan.js";
+import { replicateExports } from "../inspect/exports.js";
 import type { OperationPhase } from "../operation.js";
 import { inMode, runUpdate } from "../recovery/update.js";
 import { acceptStaleState } from "../stack/current-state.js";
@@ -53,7 +55,13 @@ export function restorePhases(
     {
       name: "start",
       update: inMode(stackRef, "recovery"),
-      run: (signal) => restoreAuditLog(run).then(() => up(signal)),
+      async run(signal) {
+        await restoreAuditLog(run);
+        await up(signal);
+        await ConnectionPool.during((connections) =>
+          replicateExports({ plan, connections }, manifest.exports ?? {}),
+        );
+      },
     },
     { name: "verify", run: () => requireBlocks(run).then(lostWrites) },
     ...(facts.previous ? [acceptLoss, deletePrevious] : []),

@@ -88,17 +88,16 @@ async function newestExports(access: RecordAccess, { outputs: { certificates = {
   const issued = exportables(access.plan).filter(({ certificate }) => certificates[certificate]);
   const replicas = issued.length > 0 ? await readReplicas(access) : [];
   const signals = replicas.map(({ found }) => found);
-  const newest = issued.flatMap((exportable) => {
+  return issued.flatMap((exportable) => {
     const issuedMs = Date.parse(certificates[exportable.certificate] ?? "");
     const found = newestExport(exportable, issuedMs, signals);
     return found ? { ...found, exportable, issuedMs } : [];
   });
-  return { replicas, newest };
 }
 
 /** Returns the identities whose newest export expires soon, or has a successor. It needs no secret of the state. */
 export async function outdatedExports(access: RecordAccess, status: Status): Promise<OutdatedExport[]> {
-  const { newest } = await newestExports(access, status);
+  const newest = await newestExports(access, status);
   const lifetime = leafLifetime(access.plan);
   return newest.flatMap(({ exportable, expiresMs, issuedMs }) => {
     const identity = exportable.certificate;
@@ -115,15 +114,23 @@ export async function outdatedExports(access: RecordAccess, status: Status): Pro
   });
 }
 
-/** Copies the newest exports to the servers that were off at the time, or are new. A server that fails is skipped. */
-export async function replicateExports(access: RecordAccess, status: Status): Promise<void> {
-  const { replicas, newest } = await newestExports(access, status);
+/** The expiry of each identity's newest export, in milliseconds, by the name of its signal. */
+export type ExportRecords = Readonly<Record<string, number>>;
+
+export async function readExports(access: RecordAccess, status: Status): Promise<ExportRecords> {
+  const newest = await newestExports(access, status);
+  return Object.fromEntries(newest.map(({ signal, expiresMs }) => [signal, expiresMs]));
+}
+
+/** Gives these exports to the servers that were off at the time, or are new. A server that fails is skipped. */
+export async function replicateExports(access: RecordAccess, exports: ExportRecords): Promise<void> {
+  if (Object.keys(exports).length === 0) return;
   await Promise.allSettled(
-    replicas.map(({ found, write }) => {
-      const missing = newest.filter(({ signal, expiresMs }) => (found[signal] ?? 0) < expiresMs);
-      return (
-        missing.length > 0 && write(Object.fromEntries(missing.map((one) => [one.signal, one.expiresMs])))
+    (await readReplicas(access)).map(({ found, write }) => {
+      const missing = Object.entries(exports).filter(
+        ([signal, expiresMs]) => (found[signal] ?? 0) < expiresMs,
       );
+      return missing.length > 0 && write(Object.fromEntries(missing));
     }),
   );
 }

@@ -16,7 +16,7 @@ import { backupFindings } from "../backup/backup-records.js";
 import { backupOperation } from "../backup/create.js";
 import { pruneOperation } from "../backup/prune.js";
 import { rehearseOperation } from "../backup/rehearse.js";
-import { outdatedExports, replicateExports } from "../inspect/exports.js";
+import { outdatedExports, readExports, replicateExports } from "../inspect/exports.js";
 import { cliCommand, type Operation } from "../operation.js";
 import type { Outcome } from "../outcome.js";
 import { recoverUpdateOperation } from "../recovery/recover-update.js";
@@ -134,7 +134,7 @@ const rehearsal: Step = async (context) => {
 const expiry: Step = async (context) => {
   const { plan, state, isDryRun, show } = context;
   const status = statusIn(state);
-  if (!isDryRun) await replicateExports(context, status);
+  if (!isDryRun) await replicateExports(context, await readExports(context, status));
   const exported = await outdatedExports(context, status);
   const { early = [], urgent = [] } = Object.groupBy(exported, (one) =>
     one.state === "renewed" ? "early" : "urgent",

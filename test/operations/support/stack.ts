@@ -77,6 +77,7 @@ export class FakeStack {
   resources: StateResource[] = [];
   readonly pendingOperations: object[] = [];
   readonly outputs: Record<string, unknown> = {};
+  signals: Record<string, number> = {};
   /** The number of updates that are needed until a preview shows no changes. */
   pendingUpdates = 0;
   /** The mode of the latest update. */
@@ -275,7 +276,9 @@ export class FakeStack {
         errors: [],
       }),
       signal: async () => {},
-      signalReplicas: () => [],
+      signalReplicas: () => [
+        { read: async () => this.signals, write: async (values) => Object.assign(this.signals, values) },
+      ],
       sampleClocks: () =>
         this.clocksAheadSeconds.map(
           async (aheadSeconds, at) => [`s${at}`, { aheadSeconds, uncertainSeconds: 0 }] as const,
