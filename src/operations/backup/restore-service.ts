@@ -67,12 +67,14 @@ export const restoreServices = operation("restore-service", {
   procedure({ run, service, services, from, updated, resumeAt }, { stackRef, context }) {
     const { id } = run.manifest;
     const names = services.map(({ name }) => name);
+    const { afterRestore } = traitsOf(service.role);
     const intent = [
       `${from === undefined ? "" : `from ${from} `}into the empty volumes of ${names.join(", ")}`,
       quorumOfService(context.plan, service)
         ? "later blocks are fetched from the other nodes; later data that only this node had is lost"
         : "everything that was written to them after the backup is lost",
       "run pulumi up --refresh",
+      ...(afterRestore ? [afterRestore] : []),
     ];
     return {
       ...restoreResult(run),

@@ -99,6 +99,8 @@ export const fabricRoles: Readonly<Record<string, RoleTraits>> = {
     title: "Fabric CA",
     backup: "each member",
     unsaved: [fabricCaVolume.openFile],
+    afterRestore:
+      "afterwards, repeat the later registrations, and the revocations that were not published. The CA cannot revoke the certificates that it issued after the backup; see docs/guides/fabric-ca.md#restore-the-ca",
     callers: { api: ["clients"] },
     hostOnly: ["operations"],
     health: { port: "operations", path: "/healthz" },

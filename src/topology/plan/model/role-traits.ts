@@ -66,6 +66,8 @@ export interface RoleTraits {
   readonly backup?: BackupMethod;
   /** The names of files that a backup omits, so that a service can tell that its volume was restored. */
   readonly unsaved?: readonly string[];
+  /** What the operator must repeat after the restore of such a service. */
+  readonly afterRestore?: string;
   /** Set if the role's images come from a vendor package by default. The user's registry may provide them instead. */
   readonly packaged?: true;
   /** Files that the service rewrites at startup. Changes to them are not drift. */
