@@ -3,10 +3,11 @@
  * run in order. Scenarios under load are in test/faults/scenarios/kubernetes.
  */
 import { once } from "node:events";
-import { readdir, readFile } from "node:fs/promises";
+import { readdir, readFile, writeFile } from "node:fs/promises";
 import { createServer } from "node:https";
 import type { AddressInfo } from "node:net";
 import { json } from "node:stream/consumers";
+import { setTimeout as sleep } from "node:timers/promises";
 import type { V1PodList } from "@kubernetes/client-node";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { down } from "../../dev/lab/kubernetes/down.js";
@@ -430,6 +431,37 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
     await stack.up();
     expect(await callWithBundle(stack)).toMatch(/:3\d{4}$/);
     expect(await podIds()).toBe(pods);
+  });
+
+  test("maintain renews what is due, and applies no edit", async () => {
+    const leafExpiries = async () =>
+      (await stack.consortium<{ name: string; notAfter: string }[]>("certs", "list"))
+        .filter(({ name }) => /^(peer|orderer)\d/.test(name))
+        .map(({ notAfter }) => Date.parse(notAfter));
+    const [before, stackFile, pods] = await Promise.all([leafExpiries(), readFile(stack.file), podIds()]);
+    // The update must find nothing due, and maintain everything.
+    const renewBeforeMs = Math.min(...before) - Date.now() - 75_000;
+    await stack.configure((config) => {
+      config["consortium:fabric"].certificates = { renewBefore: `${Math.floor(renewBeforeMs / 1000)}s` };
+    });
+    await stack.up();
+    await stack.configure((config) => {
+      config["consortium:fabric"].ordering.batch = { timeout: "7s" };
+    });
+    await sleep(Math.max(0, Math.max(...before) - renewBeforeMs - Date.now()));
+
+    const { stdout } = await stack.tryConsortium("maintain", "--yes");
+    expect(JSON.parse(stdout).steps).toContainEqual(
+      expect.objectContaining({ step: "renewal", result: "done" }),
+    );
+    expect(Math.max(...(await leafExpiries()))).toBeGreaterThan(Math.max(...before));
+    const nodes = await k(
+      "get pods --selector=consortium.role=orderer --output=jsonpath={.items[*].metadata.uid}",
+    );
+    expect(nodes.split(" ").filter((uid) => pods.includes(uid))).toEqual([]);
+    expect((await stack.consortiumRaw("plan", ...stack.stackOptions)).stdout).toContain("→ 7s");
+    await balances(stack, "write");
+    await writeFile(stack.file, stackFile);
   });
 
   test("no key or token appears in the output, the state, or any object other than a Secret", async () => {

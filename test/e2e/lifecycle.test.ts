@@ -10,7 +10,7 @@ import { operateComponent } from "./lifecycle/component.js";
 import { createEnvironment } from "./lifecycle/environment.js";
 import { createNetwork, runStage, type StageResult } from "./lifecycle/run-stage.js";
 import type { Network } from "./lifecycle/stage.js";
-import { stages } from "./lifecycle/stages.js";
+import { allStages } from "./lifecycle/stages.js";
 import { destroyNetwork } from "./lifecycle/teardown.js";
 import { onHost } from "./support/hosts.js";
 
@@ -18,6 +18,7 @@ const seed = z.coerce
   .number()
   .int()
   .parse(process.env.CONSORTIUM_SEED ?? randomInt(1_000_000));
+const stages = allStages.filter(({ isFullOnly }) => isFullRun() || !isFullOnly);
 const names = stages.map(({ name }) => name);
 const results: Record<string, Omit<StageResult, "problems">> = {};
 const cleanUps: (() => unknown)[] = [];

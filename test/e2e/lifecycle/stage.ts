@@ -19,6 +19,8 @@ interface History {
   partner?: { readonly owner: Owner; readonly operations: Operations };
   /** `begun` is in milliseconds. */
   backup?: { readonly begun: number; readonly stackFile: string };
+  /** The name of Org5's CA after its rotation. */
+  rotatedCa?: string;
   /** The credentials from before the CA rotation. */
   retired?: readonly Credentials[];
   /** Credentials that every peer must deny after each further stage. */
@@ -47,6 +49,8 @@ export interface Stage {
    * `intended`: the stage takes the channels down. Default: an outage is allowed only if it was announced.
    */
   readonly outage?: "none" | "intended";
+  /** Set if only `npm run test:full` has the time for it. No other stage may depend on it. */
+  readonly isFullOnly?: true;
   /** Set if a ledger is rebuilt: the transactions of all earlier stages are then read again. */
   readonly audit?: "all";
   /** Set for a phase of an operation that the next stage continues. Only the last phase checks changes, drift and `status`. */

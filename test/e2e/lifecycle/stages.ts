@@ -9,7 +9,7 @@ import { partnerAdmission } from "./stages/partner.js";
 import { rollingUpdate } from "./stages/updates.js";
 
 /** All stages, in order. */
-export const stages: readonly Stage[] = [
+export const allStages: readonly Stage[] = [
   deployment,
   chaincodeUpgrade,
   failedRelease,

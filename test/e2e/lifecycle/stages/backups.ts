@@ -8,6 +8,8 @@ import { keysInState } from "../../../support/signers.js";
 import { onHost } from "../../support/hosts.js";
 import { killAtOneOf, type Stage, type StageContext, status } from "../stage.js";
 
+const caOfOrg5 = ({ rotatedCa }: StageContext["history"]) => rotatedCa ?? "ca.org5.example.com";
+
 /** Vault is sealed throughout. The first attempt is killed while a peer is stopped. */
 export const backup: Stage = {
   name: "backup",
@@ -33,7 +35,7 @@ export const backup: Stage = {
 };
 
 /** An update is refused with one error, and the commands that only read still work. */
-async function checkWithoutSigner({ testEnv, stack }: StageContext): Promise<void> {
+async function checkWithoutSigner({ testEnv, stack, history }: StageContext): Promise<void> {
   const refusal = await testEnv.pulumiError("up", "--yes", "--skip-preview");
   expect(refusal).toMatch(/Org5\.signer: .*Vault is sealed/);
   expect(await stack.consortium("drift")).toMatchObject({
@@ -45,7 +47,7 @@ async function checkWithoutSigner({ testEnv, stack }: StageContext): Promise<voi
   expect(JSON.stringify(await status({ stack }))).not.toContain("signer");
   expect(await stack.consortium("certs", "list")).toEqual(
     expect.arrayContaining([
-      expect.objectContaining({ name: "ca-2.org5.example.com", custody: "signer" }),
+      expect.objectContaining({ name: caOfOrg5(history), custody: "signer" }),
       expect.objectContaining({ name: "peer0.org5.example.com", custody: "state" }),
     ]),
   );
@@ -104,7 +106,9 @@ export const restore: Stage = {
     const { stdout: log } = await stack.tryConsortium("audit");
     expect(log).toMatch(/"kind":"update","arguments":\{"commit":"\w+".*"summary":\["create \d/);
     expect(log).toMatch(/"kind":"update".*"operation":"restore"/);
-    expect(log).toMatch(/"kind":"issued","arguments":\{"name":"ca-2.org5.example.com","serial":"\w+"/);
+    expect(log).toMatch(
+      RegExp(`"kind":"issued","arguments":\\{"name":"${caOfOrg5(history)}","serial":"\\w+"`),
+    );
     expect(log).toMatch(/"certs publish","kind":"revoked","arguments":\{"name":"Eve@org5.example.com"/);
     // A restored network needs a new backup, and `status` says so.
     delete history.backup;

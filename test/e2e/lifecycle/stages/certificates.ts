@@ -21,6 +21,7 @@ const reachable = (node: string) => node !== "orderer2.example.com";
 /** Both channels must accept the orderer's new TLS certificate. */
 export const keyRotation: Stage = {
   name: "key rotation",
+  isFullOnly: true,
   async run(context) {
     const { testEnv, stack, chance } = context;
     const orderer = pickRandom(chance, orderers.filter(reachable));
@@ -36,6 +37,7 @@ export const keyRotation: Stage = {
 function caRotationPhase(phase: string, update: Stage["run"]): Stage {
   return {
     name: `CA rotation (${phase})`,
+    isFullOnly: true,
     isContinued: phase !== "complete",
     convergence: "always",
     async run(context) {
@@ -67,6 +69,7 @@ export const caRotation: readonly Stage[] = [
   }),
   caRotationPhase("complete", async ({ testEnv, history }) => {
     await testEnv.up();
+    history.rotatedCa = "ca-2.org5.example.com";
     history.denied.push(...(history.retired ?? expect.unreachable()));
   }),
 ];

@@ -31,6 +31,7 @@ export const chaincodeUpgrade: Stage = {
 /** One organisation switches to a build that fails its check, and returns to the previous one. */
 export const failedRelease: Stage = {
   name: "failed chaincode release",
+  isFullOnly: true,
   outage: "none",
   async run({ testEnv, stack }) {
     const deployed = await readFile(stack.file);
