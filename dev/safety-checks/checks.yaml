@@ -137,6 +137,9 @@ src/operations/power/hibernation.ts:
     title: a ledger is lower
 
 src/operations/patch/patch.ts:
+  - call: requirePruneFilter(
+    test: test/operations/patch.test.ts
+    title: the command prunes
   - call: if (problems.size
     test: test/operations/patch.test.ts
     title: refused if a server is unreachable
@@ -153,6 +156,9 @@ src/operations/patch/patch.ts:
     title: a ledger is damaged
 
 src/operations/patch/turn.ts:
+  - call: holdVolumes(
+    test: test/operations/patch.test.ts
+    title: holds the volumes
   - call: waitUntilSpared(
     test: test/operations/patch.test.ts
     title: immediately before it stops

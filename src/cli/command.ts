@@ -26,6 +26,8 @@ export interface ParentCommand extends Pick<Declaration, "name" | "summary" | "d
   /** Help text after the subcommands. */
   readonly details?: string;
   readonly subcommands: readonly CliCommand<never>[];
+  /** Set if only generated files run it. `--help` then does not list it. */
+  readonly hidden?: true;
 }
 
 /** An entry of the command list. */

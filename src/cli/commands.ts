@@ -50,8 +50,8 @@ const service: ParentCommand = {
 
 const network: ParentCommand = {
   name: "network",
-  summary: "Hibernate, wake, migrate or purge the whole network",
-  subcommands: [hibernate, wake, ...networkChangeCommands, purge],
+  summary: "Patch, hibernate, wake, migrate or purge the whole network",
+  subcommands: [patch, hibernate, wake, ...networkChangeCommands, purge],
 };
 
 const recover: ParentCommand = {
@@ -66,7 +66,7 @@ export const commandGroups: Readonly<Record<string, readonly AnyCommand[]>> = {
   Configure: [init, validate, check, plan, render, firewall, images],
   Inspect: [status, logs, drift, audit, dashboard, monitoring],
   Connect: [ledger, ...clientCommands, sdk],
-  Operate: [maintain, service, network, patch, certs, backup, recover, volumes],
+  Operate: [maintain, service, network, certs, backup, recover, volumes],
   "Work with other owners": [org, ...partnerCommands],
   Other: [github],
 };

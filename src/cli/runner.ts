@@ -51,7 +51,7 @@ export function register(
 ): void {
   const { name, summary, description = `${summary}.`, details = "" } = declared;
   const command = parent
-    .command(name)
+    .command(name, { hidden: "hidden" in declared })
     .summary(summary)
     .description(description)
     .showHelpAfterError(

@@ -119,8 +119,8 @@ const operations = {
   start: { phases: { "end-pauses": {}, start: {} } },
   stop: { phases: { "cancel-restarts": {}, stop: {} } },
   restart: { phases: { restart: {} } },
-  /** Its phases repeat for each server. */
-  patch: { blocksNothing: true, phases: { patch: {}, start: {} } },
+  /** Its first two phases repeat for each server. */
+  patch: { blocksNothing: true, phases: { patch: {}, start: {}, "release-volumes": {} } },
   hibernate: {
     allows: ["wake", "stop", "backup prune"],
     phases: { stop: {}, hibernated: { summary: "the network is hibernated" } },

@@ -38,7 +38,7 @@ const features: Readonly<Record<string, readonly Cell[]>> = {
   "Migrate from this consensus": [["fabric-upgraded"], ["kafka-migrated"], "n/a", "n/a", "n/a", "n/a", "n/a"],
   "Chaincode from source": ["CI", [], [], ["kubernetes-upgraded"], "n/a", "n/a", "n/a"],
   Hibernate: [["manual"], ["manual"], [], ["manual"], ["manual"], "stub", "stub"],
-  Patch: [["patched"], [], [], "n/a", [], [], []],
+  Patch: [["patched", "patch-pruned"], [], [], "n/a", [], [], []],
   "Rebuild a node": ["CI", ["broker-disks-lost"], "n/a", ["manual"], ["manual"], "stub", "n/a"],
   "Replace a lost server": ["CI", ["manual"], [], [], ["fisco-server-lost"], [], []],
   "`recover quorum`": [["raft-quorum-lost"], "n/a", "n/a", ["kubernetes-quorum-lost"], "n/a", "n/a", "n/a"],
@@ -51,7 +51,7 @@ const features: Readonly<Record<string, readonly Cell[]>> = {
     ["manual"],
     ["wefe-backup"],
   ],
-  "Renew with `maintain`": [["compressed-year"], [], [], ["kubernetes-maintained"], [], [], []],
+  "Renew with `maintain`": [["compressed-year"], [], [], "CI", [], [], []],
   "Renew expired certificates": [
     ["expired-with-lost-disk"],
     ["kafka-expired"],
@@ -63,7 +63,7 @@ const features: Readonly<Record<string, readonly Cell[]>> = {
   ],
   Revoke: ["CI", ["kafka-revoked"], ["fabric-upgraded"], ["manual"], "n/a", "n/a", "n/a"],
   "Rotate keys and CAs": [
-    "CI",
+    "full",
     ["manual"],
     [],
     ["kubernetes-rotated"],

@@ -49,7 +49,7 @@ import { ledgersReturned, peerReturned, restoreRevoked } from "./scenarios/older
 import { onlyCopyLost } from "./scenarios/only-copy-lost.js";
 import { ownKeys } from "./scenarios/own-keys.js";
 import { ownRoot } from "./scenarios/own-root.js";
-import { patched } from "./scenarios/patched.js";
+import { patched, patchPruned } from "./scenarios/patched.js";
 import { persistence } from "./scenarios/persistence.js";
 import { revocationPublished } from "./scenarios/published.js";
 import { peerRemoved, quorumCheck } from "./scenarios/quorum-check.js";
@@ -181,5 +181,6 @@ export const scenarios: readonly Scenario[] = [
   ...monitoringScenarios,
   silentMonitored,
   patched,
+  patchPruned,
   kubernetesMonitored,
 ];

@@ -29,7 +29,7 @@ const withFabric = (changes: object): StackInput => ({ ...stacks.raft, fabric: {
 describe("patch", { timeout: 120_000 }, () => {
   test("takes the servers in turn, and the leader last", async () => {
     const { stack, acts } = patchable();
-    await stack.expectSuccess("patch o1 o2 p1 --run true --reboot");
+    await stack.expectSuccess("network patch o1 o2 p1 --run true --reboot");
     expect(acts()).toEqual([
       ...["stop orderer1", "command on o2", "reboot on o2", "start orderer1"],
       ...["stop peer0", "command on p1", "reboot on p1", "start peer0"],
@@ -43,7 +43,7 @@ describe("patch", { timeout: 120_000 }, () => {
     { name: "FISCO BCOS", input: stacks.fisco, last: [] },
   ])("reboots every server of $name without a warning", async ({ input, last }) => {
     const { stack } = patchable(input);
-    const { report } = await stack.run("patch --reboot --json");
+    const { report } = await stack.run("network patch --reboot --json");
     const servers = stack.plan.servers.map(({ name }) => name);
     expect(report).toMatchObject({ done: true, warnings: [] });
     expect((report.finished as string[]).toSorted()).toEqual(servers.toSorted());
@@ -53,7 +53,7 @@ describe("patch", { timeout: 120_000 }, () => {
 
   test("does not reboot a server that the command has rebooted", async () => {
     const { stack, acts } = patchable();
-    await stack.expectSuccess("patch p1 --run reboot --reboot");
+    await stack.expectSuccess("network patch p1 --run reboot --reboot");
     expect(acts()).toEqual(["stop peer0", "command on p1", "start peer0"]);
   });
 
@@ -65,7 +65,7 @@ describe("patch", { timeout: 120_000 }, () => {
 
     test("stops the peer first, and starts it last", async () => {
       const { stack, acts } = patchable(input);
-      await stack.expectSuccess("patch p1 --reboot");
+      await stack.expectSuccess("network patch p1 --reboot");
       expect(acts()).toEqual([
         "stop peer0",
         "stop mycc-23606-trade-peer0",
@@ -78,7 +78,7 @@ describe("patch", { timeout: 120_000 }, () => {
     test("starts the peer although the chaincode fails", async () => {
       const { stack } = patchable(input);
       stack.nodes.get("mycc-23606-trade-peer0").crashes = true;
-      await stack.expectFailure("patch p1 --reboot", "mycc-23606-trade-peer0");
+      await stack.expectFailure("network patch p1 --reboot", "mycc-23606-trade-peer0");
       expect(stack.nodes.down()).toEqual(["mycc-23606-trade-peer0"]);
     });
   });
@@ -86,7 +86,7 @@ describe("patch", { timeout: 120_000 }, () => {
   test("leaves a stopped service stopped", async () => {
     const { stack, acts } = patchable();
     stack.nodes.get("peer0").status = "exited";
-    await stack.expectSuccess("patch p1 --reboot");
+    await stack.expectSuccess("network patch p1 --reboot");
     expect([acts(), stack.nodes.down()]).toEqual([["reboot on p1"], ["peer0"]]);
   });
 
@@ -96,7 +96,9 @@ describe("patch", { timeout: 120_000 }, () => {
     stack.effects.before("start orderer2", () =>
       Object.assign(stack.nodes.get("orderer2"), { isBroken: false }),
     );
-    expect((await stack.run("patch o2 o3 --reboot --json")).report).toMatchObject({ finished: ["o3", "o2"] });
+    expect((await stack.run("network patch o2 o3 --reboot --json")).report).toMatchObject({
+      finished: ["o3", "o2"],
+    });
   });
 
   test.each([
@@ -105,11 +107,11 @@ describe("patch", { timeout: 120_000 }, () => {
   ])("does not stop $server while $down is down, until the operator accepts the outage", async (row) => {
     const { stack, acts } = patchable();
     stack.nodes.get(row.down).status = "exited";
-    const { status, output } = await stack.run(`patch ${row.server} --reboot`);
+    const { status, output } = await stack.run(`network patch ${row.server} --reboot`);
     expect([status, acts()]).toEqual([1, []]);
     expect(output).toContain(row.reason);
     await stack.expectSuccess(/npx consortium (service stop \S+ --accept outage)/.exec(output)?.[1] ?? "");
-    await stack.expectSuccess(`patch ${row.server} --reboot`);
+    await stack.expectSuccess(`network patch ${row.server} --reboot`);
     expect(stack.nodes.down()).toEqual([row.down]);
   });
 
@@ -118,7 +120,7 @@ describe("patch", { timeout: 120_000 }, () => {
     stack.effects.before("start peer0", () =>
       Object.assign(stack.nodes.get("orderer2"), { status: "exited" }),
     );
-    await stack.expectFailure("patch p1 o1 --reboot", "the network cannot spare o1");
+    await stack.expectFailure("network patch p1 o1 --reboot", "the network cannot spare o1");
     expect(acts()).toEqual(["stop peer0", "reboot on p1", "start peer0"]);
   });
 
@@ -139,8 +141,8 @@ describe("patch", { timeout: 120_000 }, () => {
     },
   ])("announces the outage of $topology, and continues", async ({ input, server, warning }) => {
     const { stack } = patchable(input);
-    expect(await stack.expectSuccess(`patch ${server} --reboot --dry-run`)).toContain(warning);
-    await stack.expectSuccess(`patch ${server} --reboot`);
+    expect(await stack.expectSuccess(`network patch ${server} --reboot --dry-run`)).toContain(warning);
+    await stack.expectSuccess(`network patch ${server} --reboot`);
   });
 
   test("does not cause an unavoidable outage that it has not announced", async () => {
@@ -150,16 +152,16 @@ describe("patch", { timeout: 120_000 }, () => {
     stack.effects.before("start orderer0", () =>
       Object.assign(stack.nodes.get("orderer0"), { isBroken: false }),
     );
-    const { output } = await stack.run("patch o1 o2 --reboot");
+    const { output } = await stack.run("network patch o1 o2 --reboot");
     expect(output).toContain("not confirmed: without server:o2");
     expect(acts()).not.toContain("reboot on o2");
-    await stack.expectSuccess("patch o1 o2 --reboot");
+    await stack.expectSuccess("network patch o1 o2 --reboot");
   });
 
   test("stops at a failed command, starts that server's services, and resumes there", async () => {
     const { stack, failing, acts } = patchable();
     failing.add("p1");
-    const { report } = await stack.run("patch o2 p1 p2 --run false --json");
+    const { report } = await stack.run("network patch o2 p1 p2 --run false --json");
     expect(report).toMatchObject({
       done: false,
       finished: ["o2"],
@@ -174,8 +176,8 @@ describe("patch", { timeout: 120_000 }, () => {
   test("with another command, takes all servers again, and the interrupted one first", async () => {
     const { stack } = patchable();
     stack.effects.fail("command on p1");
-    await stack.expectFailure("patch o2 p1 --run one", "cannot command on p1");
-    await stack.expectSuccess("patch o2 p1 --run two");
+    await stack.expectFailure("network patch o2 p1 --run one", "cannot command on p1");
+    await stack.expectSuccess("network patch o2 p1 --run two");
     expect([stack.effects.matching(/^command/), stack.nodes.down()]).toEqual([
       ["command on p1", "command on o2"],
       [],
@@ -188,17 +190,17 @@ describe("patch", { timeout: 120_000 }, () => {
     stack.effects.before("start peer0", () =>
       Object.assign(stack.nodes.get("peer1"), { heights: { trade: 99, audit: 5 } }),
     );
-    await stack.expectFailure("patch p1 o2 --reboot", "peer0.org1.example.com");
+    await stack.expectFailure("network patch p1 o2 --reboot", "peer0.org1.example.com");
     expect(stack.journal).toEqual(["patch:start"]);
     peer.heights.trade = 99;
-    await stack.expectSuccess("patch p1 o2 --reboot");
+    await stack.expectSuccess("network patch p1 o2 --reboot");
     expect(acts()).toEqual([]);
   });
 
   test("stops if a peer is not discovered again", async () => {
     const { stack } = patchable();
     vi.spyOn(members, "watchDiscovery").mockResolvedValue(() => Promise.reject(new Error("not discovered")));
-    await stack.expectFailure("patch p1 p2 --reboot", "not discovered");
+    await stack.expectFailure("network patch p1 p2 --reboot", "not discovered");
     expect(stack.effects.matching(/^reboot/)).toEqual(["reboot on p1"]);
   });
 
@@ -209,7 +211,7 @@ describe("patch", { timeout: 120_000 }, () => {
       after: async () => {},
     };
     vi.spyOn(members, "guardStart").mockResolvedValue(guard);
-    await stack.expectFailure("patch p1 --reboot", "a revoked key could commit");
+    await stack.expectFailure("network patch p1 --reboot", "a revoked key could commit");
     expect(stack.nodes.down()).toEqual(["peer0"]);
   });
 
@@ -218,7 +220,30 @@ describe("patch", { timeout: 120_000 }, () => {
     stack.effects.before("command on p1", () =>
       Object.assign(stack.nodes.get("peer0"), { status: "absent" }),
     );
-    await stack.expectFailure("patch p1 --run prune", "p1 has lost the containers of peer0.org1.example.com");
+    await stack.expectFailure(
+      "network patch p1 --run prune",
+      "p1 has lost the containers of peer0.org1.example.com",
+    );
+  });
+
+  test("holds the volumes from before the first stop until the command has ended", async () => {
+    const { stack } = patchable();
+    await stack.expectSuccess("network patch p1 --run cleanup.sh");
+    expect(stack.effects.matching(/^(\w+ volumes|stop peer|start peer|command)/)).toEqual([
+      "hold volumes on p1",
+      "stop peer0",
+      "command on p1",
+      "release volumes on p1",
+      "start peer0",
+    ]);
+  });
+
+  test("releases the volumes when it is given up", async () => {
+    const { stack } = patchable();
+    stack.effects.fail("command on p1");
+    await stack.expectFailure("network patch p1 --run cleanup.sh", "cannot command on p1");
+    await stack.expectSuccess("network patch --abandon");
+    expect(stack.effects.matching(/^\w+ volumes/)).toEqual(["release volumes on p1"]);
   });
 
   test("silences each server from before its first stop until it is in sync", async () => {
@@ -226,7 +251,9 @@ describe("patch", { timeout: 120_000 }, () => {
     const silence = (effect: string) => async () => stack.effects.record(effect);
     vi.spyOn(Silences.prototype, "addServer").mockImplementation((name) => silence(`silence ${name}`)());
     vi.spyOn(Silences.prototype, "endServer").mockImplementation(silence("silence ends"));
-    expect(await stack.expectSuccess("patch p2 --reboot")).toContain("no alerts are sent while it is down");
+    expect(await stack.expectSuccess("network patch p2 --reboot")).toContain(
+      "no alerts are sent while it is down",
+    );
     expect(stack.effects.matching(/^(silence|stop|start|reboot)/).slice(0, 6)).toEqual([
       ...["silence p2", "stop peer1", "reboot on p2"],
       ...["silence p2", "start peer1", "silence ends"],
@@ -236,7 +263,7 @@ describe("patch", { timeout: 120_000 }, () => {
   test("that is unfinished blocks no update, and can be given up while its server is lost", async () => {
     const { stack } = patchable();
     stack.effects.fail("reboot on p1");
-    await stack.expectFailure("patch --reboot", "cannot reboot on p1");
+    await stack.expectFailure("network patch --reboot", "cannot reboot on p1");
     const status = storedStatus(stack.resources);
     expect([stack.journal, blockingUpdate(status.journal, []), isRepairing(status)]).toEqual([
       ["patch:patch"],
@@ -244,47 +271,51 @@ describe("patch", { timeout: 120_000 }, () => {
       false,
     ]);
     stack.nodes.get("peer0").isUnreachable = true;
-    await stack.expectRefusal("patch --reboot", "run: npx consortium patch --abandon --stack dev");
-    await stack.expectSuccess("patch --abandon");
+    await stack.expectRefusal(
+      "network patch --reboot",
+      "run: npx consortium network patch --abandon --stack dev",
+    );
+    await stack.expectSuccess("network patch --abandon");
     expect(stack.journal).toEqual([]);
   });
 
   test.each<[string, string, string, (stack: FakeStack) => unknown]>([
-    ["it has nothing to do", "patch", "pass --run COMMAND, --reboot or both", () => {}],
-    ["the command is empty", "patch --run=", "--run is empty", () => {}],
+    ["it has nothing to do", "network patch", "pass --run COMMAND, --reboot or both", () => {}],
+    ["the command is empty", "network patch --run=", "--run is empty", () => {}],
+    ["the command prunes", "network patch --run=docker\tsystem\tprune", "add --filter", () => {}],
     [
       "a server is unknown",
-      "patch p9 --reboot",
+      "network patch p9 --reboot",
       "no services on a server p9; use o1, o2, o3, p1, p2",
       () => {},
     ],
     [
       "a server is unreachable",
-      "patch --reboot",
+      "network patch --reboot",
       "To patch only the other servers, name them",
       ({ nodes }) => Object.assign(nodes.get("peer1"), { isUnreachable: true }),
     ],
     [
       "a server cannot run the job",
-      "patch --reboot",
+      "network patch --reboot",
       "sudo: a password is required",
       () => vi.mocked(jobs.jobObstacles).mockResolvedValue(["sudo: a password is required"]),
     ],
     [
       "a certificate has expired",
-      "patch --reboot",
+      "network patch --reboot",
       "would not start again",
       ({ nodes }) => Object.assign(nodes.get("orderer1"), { faults: { expired: "2020-01-01T00:00:00Z" } }),
     ],
     [
       "a ledger is damaged",
-      "patch --reboot",
+      "network patch --reboot",
       "its ledger is damaged",
       () => vi.spyOn(startChecks, "checkStart").mockRejectedValue(new Error("its ledger is damaged")),
     ],
     [
       "a peer would not recover",
-      "patch --reboot",
+      "network patch --reboot",
       "a revocation is pending",
       () => vi.spyOn(members, "restartObstacle").mockReturnValue("a revocation is pending"),
     ],

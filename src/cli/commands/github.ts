@@ -133,6 +133,7 @@ export const github: ParentCommand = {
 The workflows that init --github creates run these commands, which write to GitHub with its CLI, gh.
 See docs/guides/environments.md.`,
   subcommands: [preview, drift, mayTearDown],
+  hidden: true,
 };
 
 /** Validates a stack name, because it becomes part of an HTML comment. */

@@ -28,9 +28,9 @@ The --json output has these fields:
   finished   the servers that this run has finished
 
 Examples:
-  npx consortium patch --stack prod --reboot --dry-run
-  npx consortium patch --stack prod --run 'dnf -y upgrade' --reboot
-  npx consortium patch --stack prod s1 s2 --run 'systemctl restart docker' --yes --json
+  npx consortium network patch --stack prod --reboot --dry-run
+  npx consortium network patch --stack prod --run 'dnf -y upgrade' --reboot
+  npx consortium network patch --stack prod s1 s2 --run 'systemctl restart docker' --yes --json
 
 Exit status:
   0  all selected servers are patched

@@ -11,19 +11,21 @@ import { observeContainers } from "../command-context.js";
 import { UsageError } from "../errors.js";
 import { restartObstacles } from "../networks.js";
 import {
-  abandonable,
+  abandonment,
   cliCommand,
   type ObservedBy,
+  type Operation,
   type OperationPhase,
   type OperationRequest,
   operation,
   Refused,
   reachableQuorums,
+  requireUnfinished,
 } from "../operation.js";
 import { requireServerTarget } from "../stack/require-plan.js";
 import { exportState } from "../stack/state.js";
-import { operationsOf } from "../target.js";
 import { table } from "../text/table.js";
+import { releaseVolumes, requirePruneFilter } from "./docker-prune.js";
 import { observeImpact } from "./impact.js";
 import { type Job, jobObstacles } from "./job.js";
 import { type Turn, withoutMonitoring, workOf } from "./turn.js";
@@ -47,60 +49,74 @@ interface Progress extends Pick<PatchArgs, "run" | "reboot"> {
 }
 
 /** Takes the servers in turn: stops their services, runs a command or reboots, and starts the services again. */
-export const patchOperation = abandonable(
-  operation("patch", {
-    observe,
-    refusals: ({ refused }) => refused,
-    procedure(observed, { stackRef, context }: OperationRequest<Progress>) {
-      const { args, progress, jobs, turns, skipped } = observed;
-      const finished: string[] = [];
-      const order = turns.map(({ server }) => server.name);
-      const warnings = turns.flatMap(({ impact }) => [...impact.outages.values()]);
-      const phases = turns.flatMap((turn, index): OperationPhase<"patch" | "start", Progress>[] => {
-        const { name } = turn.server;
-        const { patch, start } = workOf(turn, stackRef, context);
-        const factsAfter = (count: number) => ({
-          ...progress,
-          patched: [...new Set([...progress.patched, ...order.slice(0, count)])],
-          current: { server: name, services: turn.services.map((one) => one.name) },
-        });
-        const finish = async () => {
-          await start();
-          logProgress(`${name} is patched and in sync (${finished.push(name)} of ${turns.length})`);
-        };
-        return [
-          ...(progress.patched.includes(name)
-            ? []
-            : [{ name: "patch" as const, facts: factsAfter(index), run: () => patch(jobs) }]),
-          { name: "start", facts: factsAfter(index + 1), run: finish },
-        ];
+const patchServers = operation("patch", {
+  observe,
+  refusals: ({ refused }) => refused,
+  procedure(observed, { stackRef, context }: OperationRequest<Progress>) {
+    const { args, progress, jobs, turns, skipped } = observed;
+    const finished: string[] = [];
+    const order = turns.map(({ server }) => server.name);
+    const warnings = turns.flatMap(({ impact }) => [...impact.outages.values()]);
+    const phases = turns.flatMap((turn, index): OperationPhase<"patch" | "start", Progress>[] => {
+      const { name } = turn.server;
+      const { patch, start } = workOf(turn, stackRef, context);
+      const factsAfter = (count: number) => ({
+        ...progress,
+        patched: [...new Set([...progress.patched, ...order.slice(0, count)])],
+        current: { server: name, services: turn.services.map((one) => one.name) },
       });
-      const options = [...(args.run ? [`--run=${args.run}`] : []), ...(args.reboot ? ["--reboot"] : [])];
-      return {
-        report: { order, skipped, warnings, finished },
-        intent: [
-          ...planText(observed, context.plan),
-          ...warnings.map((warning) => `warning: ${warning}`),
-          ...(args.run ? operationsOf(context.plan).stopWarnings : []),
-        ],
-        audit: {
-          servers: order.toSorted(),
-          ...(args.run && { run: args.run }),
-          ...(args.reboot && { reboot: true }),
-          outages: [...new Set(turns.flatMap(({ impact }) => [...impact.outages.keys()]))].sort(),
-        },
-        // No majority can renew the lease while the only server of a quorum reboots, or a jump host.
-        lease: reachableQuorums,
-        journal: { command: commandLine(["patch", ...args.servers, ...options]), facts: progress },
-        phases,
-        alternative: cliCommand(stackRef, "patch --abandon"),
-        finish: async () => ({
-          text: `stack ${stackRef.stack}: patched ${[...skipped, ...finished].join(", ")}\n`,
-        }),
+      const finish = async () => {
+        await start();
+        logProgress(`${name} is patched and in sync (${finished.push(name)} of ${turns.length})`);
       };
-    },
-  }),
-);
+      return [
+        ...(progress.patched.includes(name)
+          ? []
+          : [{ name: "patch" as const, facts: factsAfter(index), run: () => patch(jobs) }]),
+        { name: "start", facts: factsAfter(index + 1), run: finish },
+      ];
+    });
+    const options = [...(args.run ? [`--run=${args.run}`] : []), ...(args.reboot ? ["--reboot"] : [])];
+    return {
+      report: { order, skipped, warnings, finished },
+      intent: [...planText(observed, context.plan), ...warnings.map((warning) => `warning: ${warning}`)],
+      audit: {
+        servers: order.toSorted(),
+        ...(args.run && { run: args.run }),
+        ...(args.reboot && { reboot: true }),
+        outages: [...new Set(turns.flatMap(({ impact }) => [...impact.outages.keys()]))].sort(),
+      },
+      // No majority can renew the lease while the only server of a quorum reboots, or a jump host.
+      lease: reachableQuorums,
+      journal: { command: commandLine(["network", "patch", ...args.servers, ...options]), facts: progress },
+      phases,
+      alternative: cliCommand(stackRef, "network patch --abandon"),
+      finish: async () => ({
+        text: `stack ${stackRef.stack}: patched ${[...skipped, ...finished].join(", ")}\n`,
+      }),
+    };
+  },
+});
+
+const abandonPatch = operation("patch", {
+  observe: async ({ earlier }: OperationRequest<Progress>) => requireUnfinished(earlier),
+  procedure(earlier, { stackRef, context: { plan, connections } }) {
+    const server = plan.servers.find(({ name }) => name === earlier.facts.current?.server);
+    const run = async () => {
+      if (!server) return;
+      // A patch is also given up because its server is lost.
+      await releaseVolumes({ stack: plan.stack, server, connections }).catch((error: unknown) =>
+        logProgress(`warning: the containers whose names end in -held remain: ${messageOf(error)}`),
+      );
+    };
+    return { ...abandonment("patch", earlier, stackRef), phases: [{ name: "release-volumes", run }] };
+  },
+});
+
+export const patchOperation: Operation<PatchArgs & { readonly abandon?: true }, Progress> = {
+  kind: "patch",
+  plan: (request, args) => (args.abandon ? abandonPatch : patchServers).plan(request, args),
+};
 
 async function observe(
   { stackRef, observed, context, earlier }: OperationRequest<Progress>,
@@ -120,7 +136,7 @@ async function observe(
   const { running, absent, problems } = await observeContainers(own, context);
   if (problems.size > 0) {
     const remedy = earlier
-      ? `To give up the unfinished patch, run: ${cliCommand(stackRef, "patch --abandon")}`
+      ? `To give up the unfinished patch, run: ${cliCommand(stackRef, "network patch --abandon")}`
       : "To patch only the other servers, name them";
     throw new Refused([...problems.values()].map((problem) => `${problem}\n${remedy}`));
   }
@@ -165,6 +181,7 @@ function progressOf({ run, reboot }: PatchArgs, earlier: JournalEntry<Progress> 
   if (run?.trim() === "")
     throw new UsageError("--run is empty; pass a command, such as --run 'dnf -y upgrade'");
   if (run === undefined && !reboot) throw new UsageError("pass --run COMMAND, --reboot or both");
+  requirePruneFilter(run ?? "");
   const isSame = earlier !== undefined && earlier.facts.run === run && earlier.facts.reboot === reboot;
   return isSame ? earlier.facts : { id: randomUUID(), run, reboot, patched: [] };
 }

@@ -12,6 +12,7 @@ import { cancelRestarts } from "../backup/backup-records.js";
 import { type CommandContext, observeContainers, quorumWithClient } from "../command-context.js";
 import { startGuards, startWaves, stopWaves } from "../power/power.js";
 import type { StackRef } from "../stack/stack-ref.js";
+import { holdVolumes, releaseVolumes } from "./docker-prune.js";
 import { type ServerImpact, waitUntilSpared } from "./impact.js";
 import { type Job, type JobSite, runJob } from "./job.js";
 
@@ -45,18 +46,20 @@ const again = "run the patch again";
 export function workOf({ server, services, impact }: Turn, stackRef: StackRef, context: CommandContext) {
   const { plan, connections, runtime, silences } = context;
   const stopping = withoutMonitoring(services);
+  const site = { stack: plan.stack, server, connections };
   const discoveries: ((() => Promise<void>) | undefined)[] = [];
 
   /** Stops the services and runs the jobs. After a job has failed, it starts them again. */
   async function patch(jobs: readonly Job[]): Promise<void> {
     for (const service of stopping) discoveries.push(...((await context.watchDiscovery?.(service)) ?? []));
     await waitUntilSpared(server.name, stopping, impact.outages, context);
+    if (jobs.some(({ kind }) => kind === "command")) await holdVolumes(site, stopping);
     await silences?.addServer(server.name);
     await cancelRestarts(context, stopping);
     await stopWaves(wavesIn(plan, stopping).flat(), context);
     for (const job of jobs) {
       logProgress(`${server.name}: ${job.kind === "reboot" ? "rebooting" : "running the command"}`);
-      const { failure, hasRebooted } = await runJob({ stack: plan.stack, server, connections }, job);
+      const { failure, hasRebooted } = await runJob(site, job);
       if (failure !== undefined) {
         const result = await start().then(() => "Its services run again", messageOf);
         throw new Error(`${failure}\n${result}`);
@@ -72,6 +75,7 @@ export function workOf({ server, services, impact }: Turn, stackRef: StackRef, c
       const { problems, absent: done } = await observeContainers(services, context);
       return problems.size === 0 ? { done } : failedAttempt(problems.get(server.name));
     });
+    await releaseVolumes(site);
     const present = services.filter((service) => !absent.includes(service));
     const [called, rest] = wavesIn(plan, present);
     // A reboot can bring back older data, as from a snapshot.

@@ -1,5 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { isDeepStrictEqual } from "node:util";
+import { quote } from "../../../src/runtime/ssh/quote.js";
 import { onHost, onHosts } from "../../e2e/support/hosts.js";
+import { balances } from "../../e2e/support/stack.js";
 import type { Scenario, ScenarioContext } from "../scenario.js";
 import { underLoad } from "../under-load.js";
 import { docker, withMonitoring } from "./monitoring-steps.js";
@@ -26,7 +29,7 @@ interface Report {
 }
 
 async function patchAll({ testEnv: { stack, hosts }, findings }: ScenarioContext): Promise<void> {
-  const args = ["patch", "--run", command, "--reboot", "--yes"];
+  const args = ["network", "patch", "--run", command, "--reboot", "--yes"];
   const bootIds = () => onHosts("cat /proc/sys/kernel/random/boot_id", hosts);
   const before = await bootIds();
   for (const host of hosts)
@@ -43,7 +46,7 @@ async function patchAll({ testEnv: { stack, hosts }, findings }: ScenarioContext
   );
   findings.expect(stderr.includes(`${second} | no mirror`), "the command's output was not shown");
   const { next } = JSON.parse((await stack.tryConsortium("status")).stdout);
-  findings.expect(/^npx consortium patch /.test(next[0]), `status recommends ${next}`);
+  findings.expect(/^npx consortium network patch /.test(next[0]), `status recommends ${next}`);
 
   const resumed = await stack.consortium<Report>(...args);
   findings.expect(
@@ -82,4 +85,38 @@ export const patched: Scenario = {
       stage.findings.note(`a later fault notified: unhealthy ${orderer}`);
       await docker(testEnv, "start", orderer);
     }),
+};
+
+/** The refusal sees only the command's own text. */
+const cleanup = `#!/bin/sh
+kill "$(cat /run/docker.pid)"
+sleep 5
+until docker info >/dev/null 2>&1; do sleep 1; done
+docker system prune --all --force
+docker volume prune --all --force || docker volume prune --force
+`;
+
+export const patchPruned: Scenario = {
+  name: "patch-pruned",
+  title:
+    "the command of `network patch` calls a script that restarts Docker and prunes containers and volumes",
+  holds: "no volume is deleted; the command that `status` names brings the nodes back with their data",
+  starts: "network",
+  testEnv: "small",
+  async run({ testEnv, findings }) {
+    const { stack } = testEnv;
+    const volumes = () =>
+      onHost("s2", `docker volume ls --quiet --filter label=consortium.stack=${stack.name}`);
+    const [before, written] = [await volumes(), await balances(stack, "write")];
+    await onHost("s2", `printf %s ${quote(cleanup)} >/root/cleanup && chmod +x /root/cleanup`);
+    const args = ["network", "patch", "s2", "--run", "/root/cleanup", "--yes"];
+    findings.expectOutput((await stack.tryConsortium(...args)).stdout, "s2 has lost the containers of");
+    findings.expect(before !== "" && (await volumes()) === before, "a volume was deleted");
+    findings.expectOutput((await stack.tryConsortium("status")).stdout, "pulumi up --refresh");
+    await testEnv.up("--refresh");
+    await stack.consortium(...args);
+    findings.expect(isDeepStrictEqual(await balances(stack), written), "the balances have changed");
+    const left = await onHost("s2", "docker ps --all --quiet --filter name=-held");
+    findings.expect(left === "", `containers remain: ${left}`);
+  },
 };

@@ -171,7 +171,7 @@ export const examples: readonly Example[] = [
   },
   { line: "service stop peer1.org1.example.com", operation: stopOperation },
   { line: "service restart role:orderer", operation: restartOperation },
-  { line: "patch p1 --run true", operation: patchOperation, given: withFakeJobs },
+  { line: "network patch p1 --run true", operation: patchOperation, given: withFakeJobs },
   { line: "network hibernate", operation: hibernateOperation },
   {
     line: "network wake",
