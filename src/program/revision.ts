@@ -41,9 +41,12 @@ function defersCheck(plan: Plan, digest: string, { revision }: Status): boolean 
 async function checkOperator({ plan, previous, mode }: Update): Promise<void> {
   const { networkId: network, revision, journal } = previous;
   const location = replicaLocation(plan);
+  const origin = mode.isRenewal ? "last update" : "stack file";
   const [revocations] = mode.operation
     ? []
-    : networkTypes.flatMap(({ certificates }) => certificates?.knownRevocations?.(plan, previous) ?? []);
+    : networkTypes.flatMap(
+        ({ certificates }) => certificates?.knownRevocations?.(plan, previous, origin) ?? [],
+      );
   await Promise.all([
     network !== undefined &&
       runCheck({

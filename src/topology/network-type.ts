@@ -134,6 +134,9 @@ export interface HistoryRules {
   predict(plan: Plan, status: Status, update: ComparedUpdate): Prediction | undefined;
 }
 
+/** Where an update's plan comes from. A renewal repeats the last update. */
+export type PlanOrigin = "stack file" | "last update";
+
 /** The revocations in a stack file and its state. */
 export interface KnownRevocations {
   readonly serials: readonly string[];
@@ -168,7 +171,7 @@ export interface CertificateRules {
   /** Names the holders of the keys whose revocation no update has completed. @param raw settings that may be invalid */
   unenforcedRevocations?(raw: Readonly<Record<string, unknown>>, status: Status): readonly string[];
   /** Returns undefined if the plan has no such network. */
-  knownRevocations?(plan: Plan, status: Status): KnownRevocations | undefined;
+  knownRevocations?(plan: Plan, status: Status, origin: PlanOrigin): KnownRevocations | undefined;
   /** Returns the material of the requests with which monitoring reads what a member's ledgers trust, if it needs any. */
   trustRequests?(member: PlannedService): string | undefined;
 }

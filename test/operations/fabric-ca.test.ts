@@ -4,13 +4,16 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test, vi } from "vitest";
 import { CaClient } from "../../src/actions/fabric/ca/client.js";
+import { checkRevision } from "../../src/actions/revision.js";
 import * as tls from "../../src/actions/tls-over.js";
 import * as currentState from "../../src/operations/stack/current-state.js";
+import { openStack } from "../../src/operations/stack/open.js";
 import { mspConfig, mspsOf } from "../../src/protocols/fabric/blocks/msp.js";
 import { revokedSerials, serialsInCrl } from "../../src/protocols/fabric/blocks/policy/identity.js";
 import { signWithKey } from "../../src/protocols/fabric/pki/certificate.js";
 import { crlOf } from "../../src/protocols/fabric/pki/crl.js";
 import { summarize } from "../../src/protocols/formats/certificate-summary.js";
+import { knownRevocations } from "../../src/topology/fabric/changes/pki/known-revocations.js";
 import { unrecordedRevocations } from "../../src/topology/fabric/health/drift/revocations.js";
 import { mergeCaDatabases } from "../../src/topology/fabric/state/edits.js";
 import { issuedIn } from "../../src/topology/fabric/state/pki.js";
@@ -211,5 +214,25 @@ test.each<{ fault: string; arrange(all: ReturnType<typeof network>): unknown; er
       ["4a"],
       ["update audit", "update trade"],
     ]);
+  },
+);
+
+test.each([
+  { origin: "last update", result: "passes" },
+  { origin: "stack file", result: "Put the newest CRL of the clients of users" },
+] as const)(
+  "a plan from the $origin that lacks a published CRL gives: $result",
+  async ({ origin, result }) => {
+    const { stack, writeCrl } = network();
+    const { file, folder } = stack;
+    const { networks, servers } = (await openStack({ stack: "dev", label: "dev", file, folder }).desired())
+      .plan;
+    writeCrl(external, "a1");
+    await stack.expectSuccess("certs publish");
+    const revocations = knownRevocations("dev", networks.fabric, storedStatus(stack.resources), origin);
+    const spec = { stack: "dev", servers, network: "3f9a", journalSerial: 0, revocations };
+    expect(await checkRevision.run(spec, {}, undefined, () => []).then(() => "passes", String)).toContain(
+      result,
+    );
   },
 );

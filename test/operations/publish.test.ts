@@ -149,7 +149,12 @@ describe("after a published entry was deleted from the stack file,", () => {
     const check = async (...accepted: string[]) => {
       const { file, folder } = stack;
       const { plan } = await openStack({ stack: "dev", label: "dev", file, folder }).desired();
-      const revocations = knownRevocations("dev", plan.networks.fabric, storedStatus(stack.resources));
+      const revocations = knownRevocations(
+        "dev",
+        plan.networks.fabric,
+        storedStatus(stack.resources),
+        "stack file",
+      );
       const spec = { stack: "dev", servers: plan.servers, network: "3f9a", journalSerial: 0, revocations };
       return checkRevision.run(spec, {}, undefined, () => accepted).then(() => "passes", String);
     };

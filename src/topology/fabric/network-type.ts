@@ -163,8 +163,8 @@ const fabricCertificates: CertificateRules = {
     ),
   unenforcedRevocations: (raw, status) =>
     issuedIn(status).keys.length > 0 ? unenforcedIdentities(writtenRevocations(raw), issuedIn(status)) : [],
-  knownRevocations: ({ stack, networks: { fabric } }, status) =>
-    fabric && knownRevocations(stack, fabric, status),
+  knownRevocations: ({ stack, networks: { fabric } }, status, origin) =>
+    fabric && knownRevocations(stack, fabric, status, origin),
   trustRequests: ({ role, owner = "" }) => (role === "peer" ? material.trustRequests(owner) : undefined),
 };
 
