@@ -163,6 +163,13 @@ describe("a renewal", () => {
     expect(stack.effects.matching(/^(pulumi|up)/)).toEqual(["pulumi cancel", "pulumi refresh", "up"]);
   });
 
+  test("continues with the other services if one fails", async () => {
+    const stack = deploy(new FakeStack());
+    makeDue(stack);
+    await maintain(stack);
+    expect(stack.updateArgs).toContain("--continue-on-error");
+  });
+
   test("is not delayed by a client CA that fails", async () => {
     const stack = deploy(new FakeStack());
     makeDue(stack);

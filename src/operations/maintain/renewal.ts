@@ -106,7 +106,8 @@ export const renewalOperation = operation("renewal", {
           name: "update",
           update: async () => ({ scope: "renewal" }),
           async run(signal) {
-            update = runUpdate(stackRef, signal);
+            // A broken service, such as a Fabric CA, must not end the update of the nodes that do not depend on it.
+            update = runUpdate(stackRef, signal, "--continue-on-error");
             await Promise.allSettled([update]);
           },
         },
