@@ -136,7 +136,16 @@ src/operations/power/hibernation.ts:
     test: test/operations/hibernation.test.ts
     title: a ledger is lower
 
+src/operations/patch/leave.ts:
+  - call: if (await isJobRunning
+    test: test/operations/patch.test.ts
+    title: only when the command has ended
+
 src/operations/patch/patch.ts:
+  - call: unheldVolumes(
+    instead: '[]'
+    test: test/operations/patch.test.ts
+    title: protects its volumes until it is back
   - call: requirePruneFilter(
     test: test/operations/patch.test.ts
     title: the command prunes

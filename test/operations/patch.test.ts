@@ -4,6 +4,7 @@ import * as singles from "../../src/actions/gates/standalone-service.js";
 import { Silences } from "../../src/actions/silences.js";
 import type { StackInput } from "../../src/config/schema.js";
 import { fabricCommandHooks } from "../../src/operations/fabric/command-hooks.js";
+import * as prune from "../../src/operations/patch/docker-prune.js";
 import * as jobs from "../../src/operations/patch/job.js";
 import { blockingUpdate, isRepairing } from "../../src/state/in-progress.js";
 import { storedStatus } from "../support/state/stored.js";
@@ -215,7 +216,7 @@ describe("patch", { timeout: 120_000 }, () => {
     expect(stack.nodes.down()).toEqual(["peer0"]);
   });
 
-  test("names a container that the command has deleted", async () => {
+  test("names a container that the command has deleted, and protects its volumes until it is back", async () => {
     const { stack } = patchable();
     stack.effects.before("command on p1", () =>
       Object.assign(stack.nodes.get("peer0"), { status: "absent" }),
@@ -224,6 +225,11 @@ describe("patch", { timeout: 120_000 }, () => {
       "network patch p1 --run prune",
       "p1 has lost the containers of peer0.org1.example.com",
     );
+    expect(stack.effects.matching(/^release/)).toEqual([]);
+    await stack.expectRefusal("network patch p1 --run prune-again", "would delete its data");
+    stack.nodes.get("peer0").status = "running";
+    await stack.expectSuccess("network patch p1 --run prune");
+    expect(stack.effects.matching(/^release/)).toEqual(["release volumes on p1"]);
   });
 
   test("holds the volumes from before the first stop until the command has ended", async () => {
@@ -238,13 +244,30 @@ describe("patch", { timeout: 120_000 }, () => {
     ]);
   });
 
-  test("releases the volumes when it is given up", async () => {
+  test("holds the volumes of a service that was already stopped", async () => {
     const { stack } = patchable();
-    stack.effects.fail("command on p1");
-    await stack.expectFailure("network patch p1 --run cleanup.sh", "cannot command on p1");
-    await stack.expectSuccess("network patch --abandon");
-    expect(stack.effects.matching(/^\w+ volumes/)).toEqual(["release volumes on p1"]);
+    stack.nodes.get("peer0").status = "exited";
+    await stack.expectSuccess("network patch p1 --run cleanup.sh");
+    expect(vi.mocked(prune.holdVolumes).mock.lastCall?.[1]).toMatchObject([
+      { name: "peer0.org1.example.com" },
+    ]);
   });
+
+  test.each(["network patch --abandon", "network patch o2 --reboot"])(
+    "after an interruption, %s releases the volumes only when the command has ended",
+    async (line) => {
+      const { stack } = patchable();
+      stack.effects.fail("command on p1");
+      await stack.expectFailure("network patch p1 --run cleanup.sh", "cannot command on p1");
+      vi.mocked(jobs.isJobRunning).mockResolvedValueOnce(true);
+      await stack.expectRefusal(line, "p1: the command of the unfinished patch is still running");
+      await stack.expectSuccess(line);
+      expect([stack.effects.matching(/^\w+ volumes on p1/), stack.journal]).toEqual([
+        ["release volumes on p1"],
+        [],
+      ]);
+    },
+  );
 
   test("silences each server from before its first stop until it is in sync", async () => {
     const { stack } = patchable({ ...stacks.raft, monitoring: { server: "p2", externalPrometheus: true } });

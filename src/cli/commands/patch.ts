@@ -48,7 +48,7 @@ export const patch: CliCommand<Omit<PatchArgs, "servers"> & { readonly abandon?:
       .argument("[servers...]", "server names (default: all)")
       .option("--run <command>", "the shell command to run on each server")
       .option("--reboot", "reboot each server, after the command")
-      .option("--abandon", "give up an unfinished patch"),
+      .option("--abandon", "give up an unfinished patch, once its command has ended"),
   dryRun: "show the order and the unavoidable outages without changing anything",
   json: "print the plan and result as JSON; progress goes to stderr",
   accepts: ["revoked-keys", "partner-fork", "unfinished-operation"],

@@ -21,6 +21,16 @@ export function requirePruneFilter(command: string): void {
     );
 }
 
+/** Returns why no command may run while these services have no container, from which {@link holdVolumes} takes the volumes. */
+export function unheldVolumes(absent: readonly PlannedService[]): string[] {
+  return absent
+    .filter(({ volumes }) => volumes.length > 0)
+    .map(
+      ({ name, server }) =>
+        `${name} has no container on ${server}, so a prune in the command would delete its data. First run npx consortium status, which names the repair`,
+    );
+}
+
 const ownLabel = (stack: string) => quote(`consortium.patch=${stack}`);
 
 /**

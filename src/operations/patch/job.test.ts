@@ -16,7 +16,7 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import * as poll from "../../runtime/poll.js";
 import * as scope from "../../runtime/scope.js";
 import { SshError } from "../../runtime/ssh/errors.js";
-import { type Job, type JobSite, jobObstacles, runJob } from "./job.js";
+import { isJobRunning, type Job, type JobSite, jobObstacles, runJob } from "./job.js";
 
 const tools = "sh cat mkdir rm flock setsid tail head base64 tr sleep touch seq".split(" ");
 
@@ -121,6 +121,7 @@ test("a command that still runs is followed by its own patch, and blocks any oth
   const job = command('echo run >>"$ROOT/runs"; until [ -e "$ROOT/go" ]; do sleep 0.05; done');
   const first = runJob(server.site, job);
   await vi.waitUntil(() => server.has("runs"), { timeout: 20_000 });
+  expect(await isJobRunning(server.site)).toBe(true);
   expect(await jobObstacles(server.site, [job])).toEqual([]);
   expect(await jobObstacles(server.site, [command("true", "two")])).toEqual([
     expect.stringContaining("still running"),
@@ -129,6 +130,7 @@ test("a command that still runs is followed by its own patch, and blocks any oth
   const resumed = runJob(server.site, job);
   server.write("go", "");
   expect(await Promise.all([first, resumed])).toEqual([{ hasRebooted: false }, { hasRebooted: false }]);
+  expect(await isJobRunning(server.site)).toBe(false);
   expect(readFileSync(join(server.root, "runs"), "utf8")).toBe("run\n");
 });
 

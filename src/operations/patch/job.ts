@@ -70,6 +70,11 @@ export async function jobObstacles(site: JobSite, jobs: readonly Job[]): Promise
   }
 }
 
+/** Checks whether a job of any kind runs. @throws Error if the server does not respond */
+export async function isJobRunning(site: JobSite): Promise<boolean> {
+  return (await readJob(site, "command", 0)).isRunning;
+}
+
 /** How a job has ended. The server responds, and no shutdown is under way. */
 export interface JobResult {
   readonly hasRebooted: boolean;

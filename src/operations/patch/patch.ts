@@ -25,9 +25,10 @@ import {
 import { requireServerTarget } from "../stack/require-plan.js";
 import { exportState } from "../stack/state.js";
 import { table } from "../text/table.js";
-import { releaseVolumes, requirePruneFilter } from "./docker-prune.js";
+import { requirePruneFilter, unheldVolumes } from "./docker-prune.js";
 import { observeImpact } from "./impact.js";
 import { type Job, jobObstacles } from "./job.js";
+import { leaveServer } from "./leave.js";
 import { type Turn, withoutMonitoring, workOf } from "./turn.js";
 
 export interface PatchArgs {
@@ -53,7 +54,7 @@ const patchServers = operation("patch", {
   observe,
   refusals: ({ refused }) => refused,
   procedure(observed, { stackRef, context }: OperationRequest<Progress>) {
-    const { args, progress, jobs, turns, skipped } = observed;
+    const { args, progress, jobs, turns, skipped, leaving } = observed;
     const finished: string[] = [];
     const order = turns.map(({ server }) => server.name);
     const warnings = turns.flatMap(({ impact }) => [...impact.outages.values()]);
@@ -89,7 +90,7 @@ const patchServers = operation("patch", {
       // No majority can renew the lease while the only server of a quorum reboots, or a jump host.
       lease: reachableQuorums,
       journal: { command: commandLine(["network", "patch", ...args.servers, ...options]), facts: progress },
-      phases,
+      phases: [...leaving, ...phases],
       alternative: cliCommand(stackRef, "network patch --abandon"),
       finish: async () => ({
         text: `stack ${stackRef.stack}: patched ${[...skipped, ...finished].join(", ")}\n`,
@@ -99,18 +100,11 @@ const patchServers = operation("patch", {
 });
 
 const abandonPatch = operation("patch", {
-  observe: async ({ earlier }: OperationRequest<Progress>) => requireUnfinished(earlier),
-  procedure(earlier, { stackRef, context: { plan, connections } }) {
-    const server = plan.servers.find(({ name }) => name === earlier.facts.current?.server);
-    const run = async () => {
-      if (!server) return;
-      // A patch is also given up because its server is lost.
-      await releaseVolumes({ stack: plan.stack, server, connections }).catch((error: unknown) =>
-        logProgress(`warning: the containers whose names end in -held remain: ${messageOf(error)}`),
-      );
-    };
-    return { ...abandonment("patch", earlier, stackRef), phases: [{ name: "release-volumes", run }] };
+  async observe({ earlier, context }: OperationRequest<Progress>) {
+    const entry = requireUnfinished(earlier);
+    return { entry, phases: await leaveServer(entry.facts.current?.server, context) };
   },
+  procedure: ({ entry, phases }, { stackRef }) => ({ ...abandonment("patch", entry, stackRef), phases }),
 });
 
 export const patchOperation: Operation<PatchArgs & { readonly abandon?: true }, Progress> = {
@@ -132,6 +126,8 @@ async function observe(
   const selected = selectServers(plan, args.servers);
   const isFinished = (name: string) => progress.patched.includes(name) && name !== interrupted?.server;
   const servers = selected.filter(({ name }) => !isFinished(name));
+  const isResumed = selected.some(({ name }) => name === interrupted?.server);
+  const leaving = isResumed ? [] : await leaveServer(interrupted?.server, context);
   const own = plan.services.filter(({ server }) => servers.some(({ name }) => name === server));
   const { running, absent, problems } = await observeContainers(own, context);
   if (problems.size > 0) {
@@ -149,6 +145,7 @@ async function observe(
     return {
       server,
       services,
+      present: own.filter((one) => one.server === server.name && !absent.includes(one)),
       impact: await observeImpact(server.name, withoutMonitoring(services), context),
     };
   });
@@ -161,11 +158,14 @@ async function observe(
     args,
     progress,
     jobs,
+    // The journal remembers that server until it is cleaned up.
+    leaving: leaving.map((phase) => ({ ...phase, facts: earlier?.facts ?? progress })),
     turns: turns.toSorted((one, other) => rank(one) - rank(other)),
     skipped: selected.map(({ name }) => name).filter(isFinished),
     refused: [
       // A mistake in the command is the same on every server.
       ...obstacles.flat().slice(0, 1),
+      ...(args.run ? unheldVolumes(withoutMonitoring(absent)) : []),
       ...turns.flatMap(({ impact }) => impact.unable),
       ...restartObstacles(plan, await exportState(observed).catch(() => ({})), running),
       ...(await checkStart(context, running).then(

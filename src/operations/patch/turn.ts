@@ -20,6 +20,8 @@ import { type Job, type JobSite, runJob } from "./job.js";
 export interface Turn {
   readonly server: JobSite["server"];
   readonly services: readonly PlannedService[];
+  /** Its services that have a container, including those that stay stopped. */
+  readonly present: readonly PlannedService[];
   readonly impact: ServerImpact;
 }
 
@@ -43,7 +45,11 @@ const dockerSeconds = 300;
 const again = "run the patch again";
 
 /** Returns the work of a turn. Each part is safe to repeat. */
-export function workOf({ server, services, impact }: Turn, stackRef: StackRef, context: CommandContext) {
+export function workOf(
+  { server, services, present, impact }: Turn,
+  stackRef: StackRef,
+  context: CommandContext,
+) {
   const { plan, connections, runtime, silences } = context;
   const stopping = withoutMonitoring(services);
   const site = { stack: plan.stack, server, connections };
@@ -53,7 +59,7 @@ export function workOf({ server, services, impact }: Turn, stackRef: StackRef, c
   async function patch(jobs: readonly Job[]): Promise<void> {
     for (const service of stopping) discoveries.push(...((await context.watchDiscovery?.(service)) ?? []));
     await waitUntilSpared(server.name, stopping, impact.outages, context);
-    if (jobs.some(({ kind }) => kind === "command")) await holdVolumes(site, stopping);
+    if (jobs.some(({ kind }) => kind === "command")) await holdVolumes(site, withoutMonitoring(present));
     await silences?.addServer(server.name);
     await cancelRestarts(context, stopping);
     await stopWaves(wavesIn(plan, stopping).flat(), context);
@@ -75,9 +81,10 @@ export function workOf({ server, services, impact }: Turn, stackRef: StackRef, c
       const { problems, absent: done } = await observeContainers(services, context);
       return problems.size === 0 ? { done } : failedAttempt(problems.get(server.name));
     });
-    await releaseVolumes(site);
-    const present = services.filter((service) => !absent.includes(service));
-    const [called, rest] = wavesIn(plan, present);
+    // Nothing else uses the volumes of a deleted container.
+    if (absent.length === 0) await releaseVolumes(site);
+    const remaining = services.filter((service) => !absent.includes(service));
+    const [called, rest] = wavesIn(plan, remaining);
     // A reboot can bring back older data, as from a snapshot.
     const options = { again, guards: await startGuards(stackRef, context) };
     // A broken contract must not keep the nodes stopped.

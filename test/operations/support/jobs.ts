@@ -7,6 +7,7 @@ import type { FakeStack } from "./stack.js";
 export function withFakeJobs({ effects }: FakeStack): Set<string> {
   const failing = new Set<string>();
   vi.spyOn(jobs, "jobObstacles").mockResolvedValue([]);
+  vi.spyOn(jobs, "isJobRunning").mockResolvedValue(false);
   vi.spyOn(prune, "holdVolumes").mockImplementation(async ({ server }) =>
     effects.record(`hold volumes on ${server.name}`),
   );
