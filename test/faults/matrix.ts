@@ -51,7 +51,7 @@ const features: Readonly<Record<string, readonly Cell[]>> = {
     ["manual"],
     ["wefe-backup"],
   ],
-  "Renew with `maintain`": [["compressed-year"], [], [], "CI", [], [], []],
+  "Renew with `maintain`": [["compressed-year", "renewal-disturbed"], [], [], "CI", [], [], []],
   "Renew expired certificates": [
     ["expired-with-lost-disk"],
     ["kafka-expired"],

@@ -57,6 +57,7 @@ import { additionUnfinished, raftQuorumLost, raftRestored } from "./scenarios/qu
 import { backupRehearsed, resticPruned, wefeRehearsed } from "./scenarios/rehearsal.js";
 import { rekeyInterrupted } from "./scenarios/rekey-interrupted.js";
 import { releaseUpgraded } from "./scenarios/release-upgraded.js";
+import { renewalDisturbed } from "./scenarios/renewal-disturbed.js";
 import { partnerReplays, peerReplays, podReplays } from "./scenarios/replay.js";
 import { additionsReverted } from "./scenarios/reverted.js";
 import { kafkaRevoked, revoked, revokedDespiteCollections } from "./scenarios/revoked.js";
@@ -130,6 +131,7 @@ export const scenarios: readonly Scenario[] = [
   fabricCaRestored,
   fabricCaChanged,
   fabricCaInPod,
+  renewalDisturbed,
   bftChanged,
   fabricUpgraded,
   releaseUpgraded,

@@ -26,7 +26,7 @@ const service = "fabric-ca.org1.example.com";
 const secondsSince = (begun: number) => Math.round((Date.now() - begun) / 1000);
 
 /** Exports the registrar, and returns an application that uses only that bundle and `fabric-ca-client`. */
-async function application({ testEnv: { stack } }: ScenarioContext) {
+export async function application({ testEnv: { stack } }: ScenarioContext) {
   const directory = await mkdtemp(join(stack.temporary, "ca-"));
   const home = join(directory, "registrar");
   await stack.consortium(...documented("fabric-ca.md", /^sdk/, { "~/registrar": home }));

@@ -1,8 +1,10 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
 import { quote } from "../../../src/runtime/ssh/quote.js";
+import { storedPaths } from "../../../src/runtime/stored-names.js";
 import { onHost, onHosts } from "../../e2e/support/hosts.js";
 import { balances } from "../../e2e/support/stack.js";
+import { interruptCommand } from "../interrupt.js";
 import type { Scenario, ScenarioContext } from "../scenario.js";
 import { underLoad } from "../under-load.js";
 import { docker, withMonitoring } from "./monitoring-steps.js";
@@ -87,8 +89,10 @@ export const patched: Scenario = {
     }),
 };
 
-/** The refusal sees only the command's own text. */
+/** The refusal sees only the command's own text. The script waits for a file, so that the patch can be killed first. */
 const cleanup = `#!/bin/sh
+echo waiting
+until [ -e /root/continue ]; do sleep 1; done
 kill "$(cat /run/docker.pid)"
 sleep 5
 until docker info >/dev/null 2>&1; do sleep 1; done
@@ -99,22 +103,33 @@ docker volume prune --all --force || docker volume prune --force
 export const patchPruned: Scenario = {
   name: "patch-pruned",
   title:
-    "the command of `network patch` calls a script that restarts Docker and prunes containers and volumes",
-  holds: "no volume is deleted; the command that `status` names brings the nodes back with their data",
+    "`network patch` is killed during its command, a script that restarts Docker and prunes containers and volumes",
+  holds:
+    "the patch cannot be given up until the command has ended; no volume is deleted; the command that `status` names brings the nodes back with their data",
   starts: "network",
   testEnv: "small",
   async run({ testEnv, findings }) {
     const { stack } = testEnv;
     const volumes = () =>
       onHost("s2", `docker volume ls --quiet --filter label=consortium.stack=${stack.name}`);
+    const expectOutput = async (args: readonly string[], words: string) =>
+      findings.expectOutput((await stack.tryConsortium(...args)).stdout, words);
     const [before, written] = [await volumes(), await balances(stack, "write")];
     await onHost("s2", `printf %s ${quote(cleanup)} >/root/cleanup && chmod +x /root/cleanup`);
-    const args = ["network", "patch", "s2", "--run", "/root/cleanup", "--yes"];
-    findings.expectOutput((await stack.tryConsortium(...args)).stdout, "s2 has lost the containers of");
+    const patch = ["network", "patch", "s2", "--run", "/root/cleanup", "--yes"];
+    const abandon = ["network", "patch", "--abandon", "--yes"];
+    const when = (line: string) => line.includes("s2 | waiting");
+    const killed = await interruptCommand(stack, { when, delayMs: 0, how: "kill group" }, ...patch);
+    if (killed.at === undefined) throw new Error(`the patch was not killed\n${killed.text}`);
+    await expectOutput(abandon, "is still running");
+
+    await onHost("s2", "touch /root/continue");
+    await onHost("s2", `flock ${storedPaths(stack.name).jobs}/lock true`);
     findings.expect(before !== "" && (await volumes()) === before, "a volume was deleted");
-    findings.expectOutput((await stack.tryConsortium("status")).stdout, "pulumi up --refresh");
+    await expectOutput(patch, "has no container on s2");
+    await expectOutput(["status"], "pulumi up --refresh");
     await testEnv.up("--refresh");
-    await stack.consortium(...args);
+    await stack.consortium(...abandon);
     findings.expect(isDeepStrictEqual(await balances(stack), written), "the balances have changed");
     const left = await onHost("s2", "docker ps --all --quiet --filter name=-held");
     findings.expect(left === "", `containers remain: ${left}`);
