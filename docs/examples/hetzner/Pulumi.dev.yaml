@@ -1,6 +1,7 @@
 # The servers have no address and no hostKey, so index.ts creates their machines.
 config:
   ledger:sshKeys: [operator]
+  ledger:serverTypes: {s1: ccx13, s2: ccx13, s3: ccx13}
   ledger:sources:
     operator: [198.51.100.0/24]
     clients: [203.0.113.0/24]

@@ -9,24 +9,48 @@ const sshKeys = config.requireObject<string[]>("sshKeys");
 /** The CIDR networks of `operator` and `clients`. */
 const outside = config.requireObject<Record<string, string[]>>("sources");
 
-/** From the smallest to the largest. Check them with: hcloud server-type list */
-const serverTypes = [
-  { name: "ccx13", cpus: 2, memoryGiB: 8, diskGiB: 80 },
-  { name: "ccx23", cpus: 4, memoryGiB: 16, diskGiB: 160 },
-  { name: "ccx33", cpus: 8, memoryGiB: 32, diskGiB: 240 },
-  { name: "ccx43", cpus: 16, memoryGiB: 64, diskGiB: 360 },
-];
+/** The type of each server, from: hcloud server-type list. Hetzner switches a server off to change its type. */
+const typeNames = config.requireObject<Record<string, string>>("serverTypes");
 
-/** Leaves a tenth of the memory to the kernel, and 30 GiB of the disk to the system and the images. */
-function serverTypeFor({ name, needs }: MachineRequest): string {
-  const type = serverTypes.find(
-    ({ cpus, memoryGiB, diskGiB }) =>
-      cpus >= needs.cpus &&
-      memoryGiB * 0.9 * 1024 >= needs.memoryMiB &&
-      (diskGiB - 30) * 1024 >= needs.diskMiB,
+const serverTypes = new Map<string, hcloud.GetServerTypeResult>();
+for (const [server, name] of Object.entries(typeNames))
+  serverTypes.set(server, await hcloud.getServerType({ name }));
+
+/** Returns a server's configured type, if that is large enough. It never chooses another. */
+function serverTypeOf({ name, arch, needs }: MachineRequest): hcloud.GetServerTypeResult {
+  const type = serverTypes.get(name);
+  // The kernel takes a tenth of the memory. The file system, the system and the images take 25 GB of the disk.
+  const cores = Math.ceil(needs.cpus);
+  const memory = Math.ceil(needs.memoryMiB / 1024 / 0.9);
+  const disk = Math.ceil((needs.diskMiB * 1024 ** 2) / 1e9) + 25;
+  const architecture = arch === "arm64" ? "arm" : "x86";
+  if (
+    type?.architecture === architecture &&
+    type.cores >= cores &&
+    type.memory >= memory &&
+    type.disk >= disk
+  )
+    return type;
+  throw new pulumi.RunError(
+    `ledger:serverTypes.${name} is ${type?.name ?? "missing"}. Set a type for ${architecture} with at least ${cores} cores, ${memory} GB of memory and ${disk} GB of disk`,
   );
-  if (!type) throw new Error(`no server type is large enough for ${name}: ${JSON.stringify(needs)}`);
-  return type.name;
+}
+
+/** The provider switches a server off before it requests another type, and leaves it off if Hetzner refuses. */
+function refuseImpossibleResize(server: string, type: hcloud.GetServerTypeResult): pulumi.ResourceHook {
+  const check = ({ oldOutputs: { serverType, primaryDiskSize, location } = {} }: pulumi.ResourceHookArgs) => {
+    if (serverType === type.name) return;
+    const refuse = (reason: string) => {
+      throw new Error(`ledger:serverTypes.${server}: ${reason}. Keep ${serverType}, or choose another type`);
+    };
+    if (type.disk < primaryDiskSize)
+      refuse(
+        `${type.name} has ${type.disk} GB of disk, and the server's ${primaryDiskSize} GB cannot shrink`,
+      );
+    if (!type.locations.some(({ name, available }) => name === location && available))
+      refuse(`${type.name} is not available in ${location}`);
+  };
+  return new pulumi.ResourceHook(`${server}-resize`, check, { onDryRun: true });
 }
 
 const network = await Consortium.fromStackFile("ledger", {
@@ -63,19 +87,24 @@ const network = await Consortium.fromStackFile("ledger", {
         name: nameOf(server.name),
         rules: rules.filter(({ sourceIps }) => sourceIps.length > 0),
       });
+      const type = serverTypeOf(server);
       const vm = new hcloud.Server(
         server.name,
         {
           name: nameOf(server.name),
           image: "debian-12",
-          serverType: serverTypeFor(server),
+          serverType: type.name ?? "",
           location,
           sshKeys,
           publicNets: [{ ipv4: ip.id.apply(Number), ipv6Enabled: false }],
           firewallIds: [firewall.id.apply(Number)],
         },
-        // A change of either would replace the machine, which is refused.
-        { ...server.options, ignoreChanges: ["image", "sshKeys"] },
+        {
+          ...server.options,
+          // A change of either would replace the machine, which is refused.
+          ignoreChanges: ["image", "sshKeys"],
+          hooks: { beforeUpdate: [refuseImpossibleResize(server.name, type)] },
+        },
       );
       return [server.name, { resource: vm, id: vm.id, address: ip.ipAddress }] as const;
     });
