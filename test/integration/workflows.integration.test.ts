@@ -277,6 +277,37 @@ test("the schedule starts workflows that exist, and can be dispatched", () => {
   for (const name of started) expect(read(name).on).toHaveProperty("workflow_dispatch");
 });
 
+test("environments.md requires a status check that every pull request gets", () => {
+  const [, required] = /the status check `(.*?)`/.exec(textOf("docs/guides/environments.md")) ?? [];
+  // A check has its job's name. A filter, a condition or a matrix could keep it from being reported under that name.
+  const reported = workflows
+    .map(read)
+    .filter(({ on }) => on.pull_request === null)
+    .flatMap(({ jobs }) => Object.entries(jobs))
+    .filter(([, one]) => !one.if && !one.strategy && !one.uses)
+    .map(([id, one]) => one.name ?? id);
+  expect(reported).toEqual([required]);
+});
+
+test.each([
+  { project: "name: ledger\n", folder: "." },
+  { project: "name: ledger\nstackConfigDir: my stacks\n", folder: "my stacks" },
+])("the required check validates each stack file in '$folder'", async ({ project, folder }) => {
+  const steps = read("checks.yml").jobs.checks?.steps as { run: string }[];
+  const cwd = mkdtempSync(join(repository, "project-"));
+  writeFiles({
+    [join(cwd, "Pulumi.yaml")]: project,
+    [join(cwd, folder, "Pulumi.dev.yaml")]: "",
+    [join(cwd, folder, "Pulumi.eu.prod.yaml")]: "",
+  });
+  const script = `npx() { echo "$@"; }\n${steps.at(-1)?.run}`;
+  const { stdout } = await tryRun(["bash", "-ec", script], {
+    cwd,
+    env: { NODE_PATH: checkoutPath("node_modules") },
+  });
+  expect(stdout).toBe("consortium validate --stack dev\nconsortium validate --stack eu.prod\n");
+});
+
 test("environments.md allows each action that is not GitHub's", () => {
   const used = files.flatMap((file) => textOf(file).match(/(?<=uses: )(?!\.\/|actions\/)[^@]+/g) ?? []);
   expect(used).not.toEqual([]);

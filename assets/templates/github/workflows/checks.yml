@@ -18,4 +18,10 @@ jobs:
           persist-credentials: false
       - uses: ./.github/actions/prepare
       - name: validate the stack files
-        run: for file in Pulumi.*.yaml; do name=${file#Pulumi.}; npx consortium validate --stack "${name%.yaml}"; done
+        # With stackConfigDir, they are in another directory. js-yaml comes with Pulumi's SDK.
+        run: |
+          folder=$(node -p "require('js-yaml').load(fs.readFileSync('Pulumi.yaml', 'utf8')).stackConfigDir ?? '.'")
+          for file in "$folder"/Pulumi.*.yaml; do
+            name=${file##*/Pulumi.}
+            npx consortium validate --stack "${name%.yaml}"
+          done
