@@ -79,7 +79,10 @@ const examples: Readonly<Record<string, Settings>> = {
   "cluster.roles.NAME.egress[]": cluster({ restrictEgress: true, roles: { peer: { egress } } }),
   "cluster.outside, type: LoadBalancer": cluster({ outside: { ...balancer, roles: ["peer"] } }),
   "cluster.outside.services.NAME": cluster({
-    outside: { ...balancer, services: { "peer0.org1.example.com": { host: "peer0.bank.example" } } },
+    outside: {
+      ...balancer,
+      services: { "peer0.org1.example.com": { host: "peer0.bank.example", port: 8051 } },
+    },
   }),
   "cluster.outside, type: NodePort": cluster({ outside: { type: "NodePort", host: "nodes.example.com" } }),
   "cluster.outside, type: TLSRoute": cluster({ outside: { ...route, port: 8443 } }),

@@ -127,6 +127,10 @@ const exposure = {
             "Host name or address at which applications reach this service. You maintain its DNS record. The value is included in the service's TLS certificate, so changing it replaces the pod.",
         }),
         annotations: annotations.meta({ description: "Additional annotations, e.g. for a static address." }),
+        port: port.optional().meta({
+          description:
+            "Port of the load balancer, only with `LoadBalancer`. On k3s, each needs a different one. On EKS, keep the default. Default: the service's own port.",
+        }),
       }),
     )
     .default({})
@@ -243,7 +247,11 @@ export const cluster = z.strictObject({
     }),
   spread: z.enum(["required", "preferred"]).default("required").meta({
     description:
-      "Whether the pod affinity rules are required or only preferred. The rules place each quorum member on a separate node, and each dependent pod on the same node as the service that calls it. Spreading across zones is always preferred.",
+      "Whether the members of a quorum must run on separate nodes, or only prefer to. Spreading across zones is always preferred.",
+  }),
+  colocate: z.enum(["required", "preferred"]).optional().meta({
+    description:
+      "Whether a pod that runs a smart contract must run on the node of the service that calls it, or only prefers to. Use `preferred` with a node autoscaler, which cannot add room to that node. Default: the value of `spread`. Changing it replaces those pods.",
   }),
   user: z
     .int()

@@ -36,7 +36,7 @@ consortium:fabric:GenesisRecord:
 consortium:fabric:ManagedSettings:
   mychannel-managed: a7197eb2cb11f0bc
 consortium:gate:ClusterPreflight:
-  preflight: 8e7cbcb60629741b
+  preflight: 5ddeb7a173aa47e8
 consortium:gate:Healthy:
   orderers-healthy: 2ec4645cd3979a0f
   peers-Org1-healthy: f9bf1f7b66d420cd
@@ -53,7 +53,7 @@ consortium:gate:Ready:
   peers-Org1-ready: 7fc607bb19065a1d
   peers-Org5-ready: 0a08a139f33a5893
 consortium:gate:Service:
-  exporter-ready: e91766b927e59a5e
+  exporter-ready: dd2b501e631204e5
   mycc-23664-mychannel-bar.org5.example.com-ready: 801692eb373be2c7
   mycc-23664-mychannel-foo27.org5.example.com-ready: 82fa85ecf7030f99
   mycc-23664-mychannel-peer0.org1.example.com-ready: 40af5f536f06f712
@@ -72,7 +72,7 @@ consortium:kubernetes:PodRevision:
   peer0.org1.example.com-pod: 7cad9be2af278e62
 kubernetes:apps/v1:Deployment:
   bar-org5-example-com-23664: 41d40a01b00324df
-  exporter: 9ca6e1bf02b297ae
+  exporter: 373bf42acdb6091e
   foo27-org5-example-com-23664: ff6cd91145ed0f8a
   peer0-org1-example-com-23664: c5c106a3669857a8
 kubernetes:apps/v1:StatefulSet:
@@ -101,22 +101,22 @@ kubernetes:core/v1:Secret:
   orderer2-example-com: c0ac595a0d63985a
   peer0-org1-example-com: bda19f1cd852669e
 kubernetes:core/v1:Service:
-  bar-org5-example-com: 00756fd17624a655
-  bar-org5-example-com-23664: 47fcaeaba3ccef47
-  bar-org5-example-com-balancer: 5867d639e286d547
-  exporter: 961922575d02e45f
-  foo27-org5-example-com: f4f49c0d9dea7d6d
-  foo27-org5-example-com-23664: 814bea4c05da03ff
-  foo27-org5-example-com-balancer: c6301b2b45551817
-  orderer0-example-com: a33a2ad62ad8ba6c
-  orderer0-example-com-balancer: fbbeccfbefb1424c
-  orderer1-example-com: 1c856ec27646f897
-  orderer1-example-com-balancer: fa77c9f788b6f671
-  orderer2-example-com: 77db052ba945d964
-  orderer2-example-com-balancer: 28d8596061623e15
-  peer0-org1-example-com: 3aa161fea17021aa
-  peer0-org1-example-com-23664: de44b7cb627a0166
-  peer0-org1-example-com-balancer: 4337a8d7f42d2005
+  bar-org5-example-com: caa2c1f0b2df4739
+  bar-org5-example-com-23664: 0b12a8d48a7aa3ee
+  bar-org5-example-com-balancer: 49addfaa8c9737e0
+  exporter: ab82937492a1d7f3
+  foo27-org5-example-com: 02b32adeb6af9aa2
+  foo27-org5-example-com-23664: 36748eac6e2c2cd9
+  foo27-org5-example-com-balancer: 0b5af942a7f726a0
+  orderer0-example-com: b3b3aab072dcad5d
+  orderer0-example-com-balancer: a2b2e7ca01ecee11
+  orderer1-example-com: cc5e9901ca64c39a
+  orderer1-example-com-balancer: 33c637cd2cef763f
+  orderer2-example-com: 4aec0d5e9c7f3e0d
+  orderer2-example-com-balancer: db575bd26556e8fc
+  peer0-org1-example-com: 1f727ebcadc46b20
+  peer0-org1-example-com-23664: 4e83a0204ccce83b
+  peer0-org1-example-com-balancer: 552a05d56be58ddb
 kubernetes:networking.k8s.io/v1:NetworkPolicy:
   bar-org5-example-com: 06fa1bb3f18904e2
   bar-org5-example-com-23664: 8af52a3a25cd63c0

@@ -147,7 +147,7 @@ export const clusterChecks = {
     passes:
       "the cluster has one node for each member of the largest quorum, without taints that the pods do not tolerate",
     warns:
-      "the total node capacity is too small, too few nodes are large enough for a pod or for the members of a quorum, or listing nodes is forbidden",
+      "there are too few nodes, their total capacity is too small, too few are large enough for a pod, or listing nodes is forbidden. An autoscaler may add nodes, so this check never fails",
   },
   "storage class": {
     passes:
@@ -173,6 +173,10 @@ export const clusterChecks = {
     warns: "the stack is already deployed",
   },
   monitoring: { passes: "if the stack has monitoring, the cluster has the CRDs of the Prometheus Operator" },
+  "load balancers": {
+    passes: "on k3s, the load balancers that have no address yet have different ports",
+    warns: "ServiceLB may be disabled, because `kube-system` shows none of its DaemonSets",
+  },
   gateway: {
     passes:
       "if the stack uses `TLSRoute`, the Gateway has a TLS passthrough listener for the stack's namespace",

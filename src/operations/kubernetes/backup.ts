@@ -3,19 +3,13 @@ import type { V1PersistentVolumeClaim } from "@kubernetes/client-node";
 import { leaveNamespace } from "../../actions/kubernetes/namespace.js";
 import { connectApi } from "../../runtime/kubernetes/api.js";
 import { ClusterError } from "../../runtime/kubernetes/errors.js";
+import { removeHelper, startHelper, untilRemoved } from "../../runtime/kubernetes/helper-pod.js";
 import { objectName, pausedKey } from "../../runtime/kubernetes/names.js";
 import { pathOf } from "../../runtime/kubernetes/paths.js";
 import { containerIn } from "../../runtime/kubernetes/pod-state.js";
-import {
-  deleteAndWait,
-  deletePodAndWait,
-  findPod,
-  helperMetadata,
-  livePod,
-} from "../../runtime/kubernetes/pods.js";
+import { deletePodAndWait, findPod, helperMetadata, livePod } from "../../runtime/kubernetes/pods.js";
 import { changeRecords, readRecords } from "../../runtime/kubernetes/records.js";
 import { runInPod } from "../../runtime/kubernetes/streams.js";
-import { startHelper, untilRemoved } from "../../runtime/kubernetes/volume.js";
 import { scaled } from "../../runtime/limits.js";
 import type { ClusterTarget, Pod } from "../../runtime/pod.js";
 import { isPod } from "../../runtime/pod.js";
@@ -51,8 +45,7 @@ const jobName = (service: PlannedService) => service.server + jobSuffix(service)
 /** Returns the backup operations for a stack on a cluster. */
 export function clusterBackup(plan: ClusterPlan): BackupOperations {
   const { target } = plan.cluster;
-  const removeJob = async (service: PlannedService) =>
-    deleteAndWait(await connectApi(target), pathOf(target.namespace, "Pod", jobName(service)));
+  const removeJob = (service: PlannedService) => removeHelper({ name: jobName(service), cluster: target });
   return {
     async openJob(service, pass, state) {
       const helper = await startJob(plan, service, pass, state).catch(async (error: unknown) => {

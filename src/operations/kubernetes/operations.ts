@@ -11,7 +11,7 @@ import {
   refuseTerminatingClaims,
   terminatingClaims,
 } from "../../runtime/kubernetes/claims.js";
-import { ignoring } from "../../runtime/kubernetes/errors.js";
+import { createHelper } from "../../runtime/kubernetes/helper-pod.js";
 import { podLogText } from "../../runtime/kubernetes/logs.js";
 import { objectName } from "../../runtime/kubernetes/names.js";
 import { pathOf } from "../../runtime/kubernetes/paths.js";
@@ -130,7 +130,6 @@ async function runOneOffPod(stopped: Pod, container: string, command: readonly s
   const main = containerIn(spec, container);
   if (!main) throw new Error(`${stopped.workload} ${stopped.name} is missing. Run pulumi up --refresh`);
   const name = `${stopped.name}-once`;
-  const path = pathOf(cluster.namespace, "Pod", name);
   // The owner reference ensures that a pod left by an interrupted run is deleted with the stack.
   const owner = {
     apiVersion: "apps/v1",
@@ -138,19 +137,17 @@ async function runOneOffPod(stopped: Pod, container: string, command: readonly s
     name: stopped.name,
     uid: workload?.metadata?.uid,
   };
-  await deleteAndWait(api, path);
-  await api
-    .send("POST", pathOf(cluster.namespace, "Pod"), {
-      metadata: { ...helperMetadata(name, metadata), ownerReferences: [owner] },
-      spec: {
-        ...spec,
-        restartPolicy: "Never",
-        containers: [
-          { ...main, args: command.map(escapeDollars), readinessProbe: undefined, startupProbe: undefined },
-        ],
-      },
-    })
-    .catch(ignoring(409));
+  const manifest = {
+    metadata: { ...helperMetadata(name, metadata), ownerReferences: [owner] },
+    spec: {
+      ...spec,
+      restartPolicy: "Never",
+      containers: [
+        { ...main, args: command.map(escapeDollars), readinessProbe: undefined, startupProbe: undefined },
+      ],
+    },
+  };
+  const path = await createHelper({ name, cluster }, () => manifest, [{}, {}]);
   try {
     await waitUntil({
       deadlineSeconds,

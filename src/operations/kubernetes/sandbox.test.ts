@@ -30,7 +30,7 @@ function useCluster(admits: (plural: string) => boolean = () => true) {
         ? { spec: deploymentSpec(plan, deployed, images, "hash") }
         : objects.get(keyOf(path)),
     list: async (_path: string, labels: object) =>
-      Object.values(labels).flatMap((name) => objects.get(`pods/${name}`) ?? []),
+      Object.values(labels).flatMap((name) => objects.get(`pods/${name}-0`) ?? []),
     remove: async (path: string) => void objects.delete(keyOf(path)),
     async send(_method: string, path: string, body: V1Pod) {
       const plural = path.split("/").at(-1) ?? "";
@@ -57,7 +57,7 @@ test("a copy reaches nothing, uses no claim of its node, and belongs to a Job th
     return new Map(objects);
   });
   expect(objects.size).toBe(0);
-  const { metadata, spec } = created.get(`pods/${copy}`) ?? {};
+  const { metadata, spec } = created.get(`pods/${copy}-0`) ?? {};
   expect(metadata?.labels).toEqual({ "consortium.pod": copy });
   expect(spec).toMatchObject({ dnsPolicy: "None", dnsConfig: { nameservers: ["127.0.0.1"] } });
   expect(spec).not.toHaveProperty("priorityClassName");
@@ -81,7 +81,7 @@ test("restic's pod writes to the copy's claims, with its SELinux level, and is n
   const [own, job] = await inSandbox(async ({ copies, locations }) => {
     const scratch = { ...plan, services: copies, ...locations } as typeof plan;
     await clusterBackup(scratch).openJob(copies.at(-1) ?? deployed.main, "restore", {}, {} as never);
-    return [objects.get(`pods/${copy}`), objects.get(`pods/${copy}-restic`)];
+    return [objects.get(`pods/${copy}-0`), objects.get(`pods/${copy}-restic-0`)];
   });
   expect(job?.metadata?.ownerReferences).toMatchObject([{ kind: "Job" }]);
   expect(job?.metadata?.labels?.["consortium.quorum"]).toBeUndefined();
@@ -100,12 +100,12 @@ test("a cluster without room for the copy gets no download, and keeps nothing", 
 });
 
 test.each([
-  ["pods", "is not running: it was deleted"],
-  ["jobs", "the sandbox was removed"],
-])("the loss of one of the %s is an error, and no verdict on the backup", async (plural, message) => {
+  [`pods/${copy}-0`, "is not running: it was deleted"],
+  [`jobs/${copy}`, "the sandbox was removed"],
+])("the loss of %s is an error, and no verdict on the backup", async (object, message) => {
   const objects = useCluster();
   const lose = async ({ to, copies }: Sandbox) => {
-    objects.delete(`${plural}/${copy}`);
+    objects.delete(object);
     return (await to(copies.at(-1) ?? deployed.main)).state();
   };
   await expect(inSandbox(lose)).rejects.toThrow(message);

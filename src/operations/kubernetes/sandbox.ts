@@ -3,13 +3,13 @@
 import type { V1Job, V1OwnerReference, V1PodSpec, V1PodTemplateSpec } from "@kubernetes/client-node";
 import { type Api, connectApi } from "../../runtime/kubernetes/api.js";
 import { ClusterError, ignoring } from "../../runtime/kubernetes/errors.js";
+import { removeHelper, startHelper, untilRemoved } from "../../runtime/kubernetes/helper-pod.js";
 import { objectName } from "../../runtime/kubernetes/names.js";
 import { type ObjectKind, pathOf } from "../../runtime/kubernetes/paths.js";
 import { stateIn } from "../../runtime/kubernetes/pod-state.js";
 import { deleteAndWait, findPod, helperMetadata, livePod } from "../../runtime/kubernetes/pods.js";
 import { podServiceHandle } from "../../runtime/kubernetes/runtime.js";
 import { forwardPort } from "../../runtime/kubernetes/streams.js";
-import { startHelper, untilRemoved } from "../../runtime/kubernetes/volume.js";
 import { scaled } from "../../runtime/limits.js";
 import type { Pod } from "../../runtime/pod.js";
 import { poll } from "../../runtime/poll.js";
@@ -52,7 +52,7 @@ export async function withPodSandbox<T>(
   const api = await connectApi(cluster);
   const path = (kind: ObjectKind, own?: string) => pathOf(cluster.namespace, kind, own);
   const removeContent = async () => {
-    await deleteAndWait(api, path("Pod", name));
+    await removeHelper(pod);
     await api.remove(path("NetworkPolicy", name));
     for (const claim of claims) await deleteAndWait(api, path("PersistentVolumeClaim", claim.name));
   };

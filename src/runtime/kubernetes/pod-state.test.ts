@@ -91,3 +91,16 @@ test("a log line's time is converted to UTC with nanoseconds", () => {
     text: "two words",
   });
 });
+
+test("a pod that waits for room beside its member names the setting that lets it run elsewhere", () => {
+  const pending = podWith(
+    {},
+    { conditions: [{ type: "PodScheduled", status: "False", message: "0/3 nodes." }] },
+  );
+  const affinity = { podAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [] } };
+  const messageOf = (pod: V1Pod) => stateIn({ workload, pod }, "peer").obstacle?.message;
+  expect(messageOf(pending)).toBe("0/3 nodes.");
+  expect(messageOf({ ...pending, spec: { containers: [], affinity } })).toMatch(
+    /^0\/3 nodes\. .* set cluster\.colocate: preferred$/,
+  );
+});

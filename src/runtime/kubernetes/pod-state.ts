@@ -54,15 +54,19 @@ export function stateIn({ workload, pod }: FoundPod, container: string): Contain
     : { ...known, status: "waiting" };
 }
 
+const colocationRemedy =
+  "It needs the node of the service that calls it. If that node is full, set cluster.colocate: preferred";
+
 /** Returns the reason why a pod cannot run, if the cluster reports one. */
 export function waitingReasonOf(pod: V1Pod): WaitingReason | undefined {
   const condition = (desired: string) => pod.status?.conditions?.find(({ type }) => type === desired);
   const scheduled = condition("PodScheduled");
   if (scheduled?.status === "False") {
     const message = scheduled.message?.split(" preemption:")[0] ?? "";
+    const isColocated = pod.spec?.affinity?.podAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
     return {
       kind: /persistentvolumeclaim "\S+" not found/.test(message) ? "create-failed" : "scheduling",
-      message,
+      message: isColocated ? `${message} ${colocationRemedy}` : message,
     };
   }
   // On an unreachable node, the control plane sets only `Ready` to false. The rest of the status is stale.

@@ -1,18 +1,13 @@
-import type {
-  V1PersistentVolumeClaim,
-  V1Pod,
-  V1PodTemplateSpec,
-  V1StatefulSet,
-} from "@kubernetes/client-node";
+import type { V1PersistentVolumeClaim, V1PodTemplateSpec, V1StatefulSet } from "@kubernetes/client-node";
 import type { Pod } from "../pod.js";
-import { poll } from "../poll.js";
 import type { ExecOptions, ExecResult } from "../ssh/types.js";
 import { labelKey } from "../stored-names.js";
 import { connectApi } from "./api.js";
-import { ClusterError, ignoring } from "./errors.js";
+import { ClusterError } from "./errors.js";
+import { removeHelper, smallResources, startHelper, untilRemoved } from "./helper-pod.js";
 import { pathOf } from "./paths.js";
-import { containerIn, containerStatusIn, waitingReasonOf } from "./pod-state.js";
-import { deleteAndWait, findPod, helperMetadata } from "./pods.js";
+import { containerIn, containerStatusIn } from "./pod-state.js";
+import { findPod, helperMetadata } from "./pods.js";
 import { runInPod } from "./streams.js";
 
 /** The pod template of a workload. */
@@ -26,18 +21,8 @@ interface MountedClaim {
   readonly template?: PodTemplate | undefined;
 }
 
-/** Start timeout of a helper pod. Attaching a cloud disk can take minutes. */
-const startSeconds = 180;
-const obstacleSeconds = 30;
-/** The lifetime of a pod that writes to volumes. Their service is down until the operation is resumed, which replaces it. */
-export const untilRemoved = 2 ** 31 - 1;
 /** Maximum lifetime of a helper pod. A pod left behind by a killed command releases its volume after this time. */
 const lifetimeSeconds = { read: 900, write: untilRemoved };
-/** The resources that a helper pod prefers. */
-export const smallResources = {
-  requests: { cpu: "100m", memory: "128Mi" },
-  limits: { cpu: "1", memory: "128Mi" },
-};
 
 /**
  * Returns a function that runs scripts on a PVC. The scripts run in the container that mounts the PVC if it is running,
@@ -68,7 +53,7 @@ export async function openClaim(
   const main = containerIn(spec, container);
   const { image, imagePullPolicy, securityContext } = main ?? {};
   const name = `${server.name}-data`;
-  defer(() => deleteAndWait(api, pathOf(namespace, "Pod", name)));
+  defer(() => removeHelper({ ...server, name }));
   // A new volume is provisioned where its first pod runs, so the helper needs the member's scheduling constraints.
   const spreads = access === "write" || !claim.spec?.volumeName;
   const quorum = spreads ? metadata?.labels?.[labelKey.quorum] : undefined;
@@ -107,38 +92,6 @@ export async function openClaim(
   });
   await startHelper({ ...server, name }, container, manifest, [smallResources, main?.resources]);
   return execIn({ ...server, name });
-}
-
-/**
- * Creates a helper pod in place of any earlier one, and waits until its container has started.
- * @param sizes the preferred resources, and those of the service, which a LimitRange or policy is known to admit
- * @throws ClusterError
- */
-export async function startHelper(
-  { name, cluster }: Pod,
-  container: string,
-  manifest: (resources: unknown) => object,
-  [preferred, admitted]: readonly [unknown, unknown],
-): Promise<void> {
-  const api = await connectApi(cluster);
-  const path = pathOf(cluster.namespace, "Pod", name);
-  await deleteAndWait(api, path);
-  const create = (resources: unknown) =>
-    api.send("POST", pathOf(cluster.namespace, "Pod"), manifest(resources)).catch(ignoring(409));
-  await create(preferred).catch((error: unknown) => ignoring(400, 403, 422)(error) ?? create(admitted));
-  await poll(
-    { pauseMs: 500 },
-    () => api.get<V1Pod>(path),
-    (helper, elapsedMs) => {
-      const { running, terminated } = containerStatusIn(helper, container)?.state ?? {};
-      if (running ?? terminated) return true;
-      const obstacle = helper && waitingReasonOf(helper);
-      if (elapsedMs <= (obstacle ? obstacleSeconds : startSeconds) * 1000) return false;
-      throw new ClusterError(
-        `helper pod ${name} did not start: ${obstacle?.message ?? helper?.status?.phase}`,
-      );
-    },
-  );
 }
 
 /** Returns a substitute pod template for a PVC whose StatefulSet is missing. Prefers a template of the same role. */

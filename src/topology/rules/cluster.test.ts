@@ -27,6 +27,10 @@ test.each<[Record<string, unknown>, ...string[]]>([
     routed({ roles: ["peer"], services: { "orderer0.example.com": {} } }),
     'cluster.outside.services["orderer0.example.com"] exposed-service',
   ],
+  [
+    routed({ services: { "bar.org5.example.com": { port: 8051 } } }),
+    'cluster.outside.services["bar.org5.example.com"].port exposed-service',
+  ],
   [routed({ services: { bar: {} } }), "cluster.outside.services.bar exposed-service"],
   [
     routed({

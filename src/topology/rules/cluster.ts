@@ -169,7 +169,7 @@ export const exposedService: Rule<Plan> = {
   id: "exposed-service",
   severity: "error",
   holds:
-    "`cluster.outside.services` must list only exposed services, and with `TLSRoute` each host name only once",
+    "`cluster.outside.services` must list only exposed services, with `TLSRoute` each host name only once, and a `port` only with `LoadBalancer`",
   source: "project rule",
   check(plan, at) {
     const outside = plan.cluster?.outside;
@@ -195,6 +195,16 @@ export const exposedService: Rule<Plan> = {
               : (suggestion(name, exposed) ?? "remove the entry"),
           });
         }),
+      ...entries
+        .filter(([, { port }]) => port !== undefined && outside.type !== "LoadBalancer")
+        .map(([name, { port }]) =>
+          at(["cluster", "outside", "services", name, "port"], {
+            message: "only a load balancer has a port of its own",
+            found: String(port),
+            allowed: `no port with ${outside.type}`,
+            remedy: "remove it",
+          }),
+        ),
       ...sharing.map(([name, { host = "" }]) =>
         at(["cluster", "outside", "services", name, "host"], {
           message: "the gateway routes by host name, and another service has the same one",

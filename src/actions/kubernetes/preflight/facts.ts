@@ -30,6 +30,8 @@ export interface ClusterFacts {
   readonly hasRoutes: boolean;
   /** Whether the stack needs the API of the Prometheus Operator, and the cluster has it. */
   readonly hasMonitors?: boolean;
+  /** Whether the built-in load balancer of k3s is seen to serve any Service. */
+  readonly hasServiceLb?: boolean;
   /** Operations that the operator is not permitted to perform. */
   readonly denied: readonly string[];
   readonly records: Records | undefined;
@@ -79,6 +81,7 @@ export async function clusterFacts(spec: ClusterCheckSpec): Promise<ClusterFacts
     gateway:
       gateway && (await observed(api.get<Gateway>(pathOf(gateway.namespace, "Gateway", gateway.name)))),
     hasMonitors: usesMonitors(spec) && (await api.get(`/apis/${resources.PodMonitor[0]}`)) !== undefined,
+    hasServiceLb: version.includes("+k3s") && (await runsServiceLb(api)),
     hasRoutes: served?.resources.some(({ kind }) => kind === "TLSRoute") ?? false,
     records: await readRecords(target).catch(ignoring(403)),
     quotas: await inside("ResourceQuota"),
@@ -87,6 +90,12 @@ export async function clusterFacts(spec: ClusterCheckSpec): Promise<ClusterFacts
     dryRuns:
       denied.length > 0 ? planned : await dryRun(api, planned, namespace ? target.namespace : "default"),
   };
+}
+
+async function runsServiceLb(api: Api): Promise<boolean> {
+  const path = "/apis/apps/v1/namespaces/kube-system/daemonsets";
+  const sets = (await api.list<k8s.V1DaemonSet>(path).catch(ignoring(403))) ?? [];
+  return sets.some(({ metadata }) => metadata?.labels?.["svccontroller.k3s.cattle.io/svcname"]);
 }
 
 async function queryDeniedPermissions(api: Api, spec: ClusterCheckSpec): Promise<string[]> {

@@ -3,14 +3,14 @@
  * Two temporary pods connect while a policy allows it, while the policy denies it, and while it allows it again.
  */
 
-import type { V1Pod, V1PodSpec } from "@kubernetes/client-node";
+import type { V1PodSpec } from "@kubernetes/client-node";
 import { sha256 } from "../../../protocols/formats/sha256.js";
 import { type Api, connectApi } from "../../../runtime/kubernetes/api.js";
 import { ClusterError } from "../../../runtime/kubernetes/errors.js";
+import { removeHelper, smallResources, startHelper } from "../../../runtime/kubernetes/helper-pod.js";
 import { namespacePath, pathOf } from "../../../runtime/kubernetes/paths.js";
-import { deleteAndWait, helperMetadata } from "../../../runtime/kubernetes/pods.js";
+import { deleteAndWait, helperMetadata, livePod } from "../../../runtime/kubernetes/pods.js";
 import { runInPod } from "../../../runtime/kubernetes/streams.js";
-import { smallResources, startHelper } from "../../../runtime/kubernetes/volume.js";
 import type { ClusterTarget, Pod } from "../../../runtime/pod.js";
 import { Deadline, poll } from "../../../runtime/poll.js";
 import { labelKey } from "../../../runtime/stored-names.js";
@@ -60,12 +60,13 @@ export async function enforcesPolicies(
   const namespace = isTemporary ? `${name}-${sha256(target.namespace).slice(0, 8)}` : target.namespace;
   const paths = isTemporary
     ? [namespacePath(namespace)]
-    : [
-        ...Object.values(pods).map((pod) => pathOf(namespace, "Pod", pod)),
-        pathOf(namespace, "NetworkPolicy", name),
-        pathOf(namespace, "Secret", name),
-      ];
-  const remove = () => Promise.all(paths.map((path) => deleteAndWait(api, path)));
+    : [pathOf(namespace, "NetworkPolicy", name), pathOf(namespace, "Secret", name)];
+  const helpers = isTemporary ? [] : Object.values(pods);
+  const remove = () =>
+    Promise.all([
+      ...helpers.map((pod) => removeHelper({ name: pod, cluster: target })),
+      ...paths.map((path) => deleteAndWait(api, path)),
+    ]);
   const metadataLike = (kind: Manifest["kind"], own: string) =>
     helperMetadata(own, objects.find((one) => one.kind === kind)?.metadata);
   await remove();
@@ -77,7 +78,7 @@ export async function enforcesPolicies(
         type: "kubernetes.io/dockerconfigjson",
         stringData: { ".dockerconfigjson": dockerConfig },
       });
-    const connect = await startPods(api, { ...target, namespace }, objects);
+    const connect = await startPods({ ...target, namespace }, objects);
     return await isBlocked(connect, async (rules) => {
       await api.send("APPLY", `${pathOf(namespace, "NetworkPolicy", name)}?fieldManager=${fieldManager}`, {
         apiVersion: "networking.k8s.io/v1",
@@ -138,7 +139,7 @@ async function createTemporaryNamespace(api: Api, metadata: { readonly name: str
 }
 
 /** Starts both pods with the image and the settings of the stack's first pod, which the cluster is known to admit. */
-async function startPods(api: Api, cluster: ClusterTarget, objects: readonly Manifest[]): Promise<Connect> {
+async function startPods(cluster: ClusterTarget, objects: readonly Manifest[]): Promise<Connect> {
   const template = objects.find(({ kind }) => kind === "Pod");
   const { containers, imagePullSecrets, ...spec } = Object(template?.spec) as V1PodSpec;
   const { image, imagePullPolicy, securityContext, resources: admitted } = containers[0] ?? {};
@@ -167,7 +168,7 @@ async function startPods(api: Api, cluster: ClusterTarget, objects: readonly Man
     start(pods.client, ["sleep", String(lifetimeSeconds)]),
   ]);
   for (const one of started) if (one.status === "rejected") throw one.reason;
-  const server = await api.get<V1Pod>(pathOf(cluster.namespace, "Pod", pods.server));
+  const server = await livePod(podNamed(pods.server));
   const words = ["sh", "-c", probeScripts.client, "sh", server?.status?.podIP ?? "", String(port)];
   return async () => {
     const { stdout, stderr } = await runInPod(podNamed(pods.client), "probe", words);

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { parse } from "yaml";
 import { clusterPlan, images } from "../../../../test/support/topology/cluster.js";
 import type { Manifest } from "../../../topology/plan/kubernetes/objects.js";
 import { withLive } from "./dry-run.js";
@@ -119,11 +120,11 @@ test.each<[string, string, Partial<ClusterFacts>, Partial<ClusterCheckSpec>?]>([
     "fail namespace",
     existing({ kind: "Service", metadata: { name: "kafka1" } }),
   ],
-  ["a node tainted for other workloads", "fail nodes", tainted("gpu")],
+  ["a node tainted for other workloads", "warn nodes", tainted("gpu")],
   ["a node tainted for this stack", "", { ...tainted("pool"), ...planned({ "cluster.nodes.pool": "x" }) }],
   [
     "a toleration for another effect",
-    "fail nodes",
+    "warn nodes",
     {
       ...tainted("gpu"),
       ...planned({ "cluster.tolerations": [{ operator: "Exists", effect: "NoExecute" }] }),
@@ -147,6 +148,13 @@ test.each<[string, string, Partial<ClusterFacts>, Partial<ClusterCheckSpec>?]>([
   ["a policy that allows all egress", "", egressPolicy([{}])],
   ["a policy for other pods", "", egressPolicy([], { app: "shop" })],
   ["a cordoned node", "", tainted("node.kubernetes.io/unschedulable")],
+  ["a node that Karpenter removes", "", tainted("karpenter.sh/disrupted")],
+  ["a node that the Cluster Autoscaler removes", "", tainted("ToBeDeletedByClusterAutoscaler")],
+  [
+    "a node that a cloud has yet to initialise",
+    "",
+    tainted("node.cloudprovider.kubernetes.io/uninitialized"),
+  ],
   ["members that may share a node", "", tainted("gpu"), { spread: "preferred" }],
   ["too little total capacity", "warn nodes", { nodes: [node] }, { spread: "preferred" }],
   [
@@ -192,3 +200,71 @@ test("a cluster that rejects the stack's SELinux level names the setting that om
     { check: "admission", remedy: "set cluster.seLinuxLevel: cluster" },
   ]);
 });
+
+/** Returns the warnings and failures for a stack file. */
+function problems(changes: Record<string, unknown>, facts: Partial<ClusterFacts>, live: Manifest[] = []) {
+  const own = clusterCheckSpec(clusterPlan({ "cluster.storageClass": "ssd", ...changes }), images, "3f9a");
+  return evaluateCluster(own, { ...healthyFacts, dryRuns: withLive(own.objects, live), ...facts }).filter(
+    ({ verdict }) => verdict === "warn" || verdict === "fail",
+  );
+}
+
+test.each([0, 2])("%d nodes for four brokers get a warning that keeps the fault tolerance", (count) => {
+  const facts = { nodes: Array(count).fill(node) };
+  const remedy = "if the cluster autoscales, set cluster.colocate: preferred; otherwise add nodes";
+  expect(problems({}, facts)).toMatchObject([{ verdict: "warn", found: `${count}`, remedy }]);
+  expect(problems({ "cluster.colocate": "preferred" }, facts)).toMatchObject([
+    { verdict: "warn", remedy: "unless the cluster autoscales, add nodes" },
+  ]);
+});
+
+const k3s = { version: "v1.34.1+k3s1", hasServiceLb: true };
+const balancers = (more: object = {}) => ({
+  "cluster.outside": { type: "LoadBalancer", sourceRanges: ["10.0.0.0/8"], ...more },
+});
+
+test("on k3s, load balancers that share a port are refused, and the remedy gives each its own", () => {
+  const rows = problems(balancers(), k3s);
+  expect(rows).toMatchObject([{ verdict: "fail", found: "3 on port 7050, 3 on port 7051" }]);
+  const services = parse(rows[0]?.remedy?.replace("add to cluster.outside.services: ", "") ?? "");
+  expect(Object.values(services)).toEqual([7052, 7053, 7054, 7055].map((port) => ({ port })));
+  expect(problems(balancers({ services }), k3s)).toEqual([]);
+});
+
+test.each([
+  ["ServiceLB is not seen", {}, { hasServiceLb: false }, ["warn"]],
+  ["another controller serves their class", { class: "example.com/lb" }, {}, []],
+  ["the cluster is not k3s", {}, { version: "v1.34.1" }, []],
+])("load balancers may share a port if %s", (_, outside, facts, verdicts) => {
+  expect(problems(balancers(outside), { ...k3s, ...facts }).map(({ verdict }) => verdict)).toEqual(verdicts);
+});
+
+test("on k3s, load balancers that have their addresses may share a port", () => {
+  const { objects } = clusterCheckSpec(clusterPlan(balancers()), images, "3f9a");
+  const status = { loadBalancer: { ingress: [{ ip: "10.0.0.9" }] } };
+  const live = objects.filter(({ kind }) => kind === "Service").map((one) => ({ ...one, status }));
+  expect(problems(balancers(), k3s, live)).toEqual([]);
+});
+
+test.each([
+  { length: 34, version: "v1.34.1-eks-113cf36", restrictEgress: false, remedies: [] },
+  {
+    length: 35,
+    version: "v1.34.1-eks-113cf36",
+    restrictEgress: false,
+    remedies: ["set cluster.restrictEgress: true"],
+  },
+  { length: 35, version: "v1.34.1-eks-113cf36", restrictEgress: true, remedies: [] },
+  { length: 35, version: "v1.34.1-gke.1", restrictEgress: false, remedies: [] },
+])(
+  "on $version with restrictEgress: $restrictEgress, a peer's name of $length characters needs $remedies",
+  ({ length, version, restrictEgress, remedies }) => {
+    const peer = `fabric.organizations.Org1.peers.${"p".repeat(length)}`;
+    const port = { "fabric.channels.mychannel.chaincodes.mycc.port": 21_000 };
+    const rows = problems(
+      { [peer]: "cluster", ...port, "cluster.restrictEgress": restrictEgress },
+      { version },
+    );
+    expect(rows.map(({ remedy }) => remedy)).toEqual(remedies);
+  },
+);

@@ -1,11 +1,5 @@
-import type { V1PodSpec, V1Taint, V1Toleration } from "@kubernetes/client-node";
 import { ClusterError } from "../../../runtime/kubernetes/errors.js";
 import { logProgress, logWarning } from "../../../runtime/scope.js";
-import { labelKey } from "../../../runtime/stored-names.js";
-import type { Manifest } from "../../../topology/plan/kubernetes/objects.js";
-import { readQuantity } from "../../../topology/plan/kubernetes/quantity.js";
-import { usageOf } from "../../../topology/plan/kubernetes/usage.js";
-import { groupedBy } from "../../../topology/plan/services-on.js";
 import type { Action } from "../../action.js";
 import {
   fail,
@@ -25,7 +19,9 @@ import {
   checkPullSecrets,
   checkVersion,
 } from "./check-access.js";
-import { amount, checkAdmission, checkEgress, checkQuotas } from "./check-policies.js";
+import { checkNodes } from "./check-nodes.js";
+import { checkBalancerPorts, checkSharedPolicies } from "./check-platform.js";
+import { checkAdmission, checkEgress, checkQuotas } from "./check-policies.js";
 import { checkClass, checkSizes, checkTerminating } from "./check-storage.js";
 import { type ClusterFacts, clusterFacts } from "./facts.js";
 import { enforcesPolicies } from "./probe-policies.js";
@@ -44,7 +40,9 @@ export function evaluateCluster(spec: ClusterCheckSpec, facts: ClusterFacts): Pr
     ...checkQuotas(facts),
     ...checkPullSecrets(spec, facts),
     ...checkEgress(spec, facts),
+    ...checkSharedPolicies(spec, facts),
     ...(spec.policies ? [unprobed] : []),
+    ...checkBalancerPorts(spec, facts),
     ...checkGateway(spec, facts),
     ...checkMonitors(spec, facts),
   ];
@@ -131,99 +129,4 @@ async function checkEnforcement(
       "remove the cause, and run pulumi up again",
     );
   }
-}
-
-/** Checks that there are enough nodes. Down or cordoned nodes are included, so that they do not block an update. */
-function checkNodes(spec: ClusterCheckSpec, { nodes, dryRuns }: ClusterFacts): PreflightRow {
-  const least = spec.spread === "required" ? spec.mostMembers : 1;
-  const desired = `${least} or more`;
-  if (nodes === "hidden") return warn("nodes", "no permission to list", desired, "verify this manually");
-  const pods = dryRuns.map(({ object }) => object).filter(({ kind }) => kind === "Pod");
-  // All pods have the same tolerations, including those that admission adds.
-  const { tolerations = [] } = (pods[0]?.spec ?? {}) as V1PodSpec;
-  const obstacles = nodes.map((node) =>
-    (node.spec?.taints ?? []).filter(
-      (taint) =>
-        taint.effect !== "PreferNoSchedule" &&
-        !taint.key.startsWith("node.kubernetes.io/") &&
-        !tolerations.some((one) => tolerates(one, taint)),
-    ),
-  );
-  const usable = nodes.filter((_, index) => obstacles[index]?.length === 0);
-  const found = String(usable.length);
-  // The taints that keep the most nodes away. The control plane's are named only if there are no others.
-  const weight = (group: V1Taint[][]) => (group[0]?.[0]?.key.startsWith("node-role.") ? 0 : group.length);
-  const [tainted = []] = [
-    ...groupedBy(
-      obstacles.filter((taints) => taints.length > 0),
-      taintsText,
-    ).values(),
-  ].sort((one, other) => weight(other) - weight(one));
-  if (usable.length < least && tainted[0]) {
-    const entries = tainted[0].map(
-      ({ key, value, effect }) =>
-        `{key: ${key}, ${value ? `value: "${value}"` : "operator: Exists"}, effect: ${effect}}`,
-    );
-    return (spec.spread === "required" ? fail : warn)(
-      "nodes",
-      `${found}, and ${tainted.length} with the taint ${taintsText(tainted[0])}`,
-      desired,
-      `add nodes, or add to cluster.tolerations: ${entries.join(", ")}`,
-    );
-  }
-  // A node pool may scale up from zero when pods are pending.
-  if (usable.length === 0)
-    return (spec.spread === "required" ? fail : warn)(
-      "nodes",
-      found,
-      desired,
-      "add nodes, or correct the labels in cluster.nodes",
-    );
-  if (usable.length < least)
-    return fail(
-      "nodes",
-      found,
-      desired,
-      "add nodes, or set cluster.spread: preferred to let quorum members share a node",
-    );
-  for (const what of ["cpu", "memory"]) {
-    const sizes = usable.map(({ status }) => readQuantity(status?.allocatable?.[what] ?? "0"));
-    const requestOf = (some: readonly Manifest[]) => usageOf(some)[`requests.${what}`] ?? 0;
-    const has = sizes.reduce((sum, size) => sum + size, 0);
-    if (has < requestOf(pods))
-      return warn(
-        "nodes",
-        `${what} ${amount(what, has)} in total`,
-        amount(what, requestOf(pods)),
-        "unless the cluster autoscales, add nodes or choose a smaller tier",
-      );
-    const groupOf = ({ metadata: { name, labels } }: Manifest) =>
-      (spec.spread === "required" ? labels?.[labelKey.quorum] : undefined) ?? name;
-    // Each pod of a group needs its own node, so the nth largest pod needs n nodes of its size.
-    for (const group of groupedBy(pods, groupOf).values())
-      for (const pod of group) {
-        const size = requestOf([pod]);
-        const needed = group.filter((other) => requestOf([other]) >= size).length;
-        const fitting = sizes.filter((one) => one >= size).length;
-        if (fitting < needed)
-          return warn(
-            "nodes",
-            `${fitting} with ${what} ${amount(what, size)} for ${pod.metadata.name}`,
-            `${needed} or more`,
-            "unless the cluster autoscales, add larger nodes, choose a smaller tier, or lower the size in consortium:overrides",
-          );
-      }
-  }
-  return pass("nodes", found, desired);
-}
-
-const taintsText = (taints: readonly V1Taint[]) =>
-  taints.map(({ key, value, effect }) => `${key}${value ? `=${value}` : ""}:${effect}`).join(", ");
-
-function tolerates({ key, operator, value = "", effect }: V1Toleration, taint: V1Taint): boolean {
-  return (
-    (!key || key === taint.key) &&
-    (!effect || effect === taint.effect) &&
-    (operator === "Exists" || value === (taint.value ?? ""))
-  );
 }

@@ -3,7 +3,8 @@ import type { Status } from "../../../state/status.js";
 import { resticImage } from "../../../topology/plan/backup.js";
 import type { PodImage } from "../../../topology/plan/kubernetes/containers.js";
 import { type Manifest, objectsOf } from "../../../topology/plan/kubernetes/objects.js";
-import { volumeMiB } from "../../../topology/plan/kubernetes/pods.js";
+import { podsOf, volumeMiB } from "../../../topology/plan/kubernetes/pods.js";
+import { exposureOf } from "../../../topology/plan/kubernetes/traffic.js";
 import type { PodImages } from "../../../topology/plan/kubernetes/workloads.js";
 import type { ClusterPlan, PlannedCluster } from "../../../topology/plan/model/plan.js";
 
@@ -11,7 +12,14 @@ import type { ClusterPlan, PlannedCluster } from "../../../topology/plan/model/p
 export interface ClusterCheckSpec
   extends Pick<
     PlannedCluster,
-    "target" | "createNamespace" | "storageClass" | "nodes" | "spread" | "outside" | "pullSecrets"
+    | "target"
+    | "createNamespace"
+    | "storageClass"
+    | "nodes"
+    | "spread"
+    | "outside"
+    | "pullSecrets"
+    | "restrictEgress"
   > {
   /** Random ID of the network; undefined until the first `up` has created it. */
   readonly network: string | undefined;
@@ -19,6 +27,8 @@ export interface ClusterCheckSpec
   readonly mostMembers: number;
   /** Sizes in MiB, by claim. */
   readonly claims: Readonly<Record<string, number>>;
+  /** The names of the exposed services, by the name of the object that exposes each. */
+  readonly exposed: Readonly<Record<string, string>>;
   /** The image of the pods that `backup` and `restore` create. They read it from the state. */
   readonly restic?: { readonly image: PodImage; readonly login: boolean };
   /**
@@ -37,7 +47,8 @@ export function clusterCheckSpec(
   network: string | undefined,
   status?: Pick<Status, "isNew" | "preflight">,
 ): ClusterCheckSpec {
-  const { target, createNamespace, storageClass, nodes, spread, outside, pullSecrets } = plan.cluster;
+  const { target, createNamespace, storageClass, nodes, spread, outside, pullSecrets, restrictEgress } =
+    plan.cluster;
   const volumes = plan.services.flatMap((service) => service.volumes.map(({ name }) => ({ name, service })));
   // The value outlasts the first update, so that the second one has no change.
   const isRequired = status?.isNew || status?.preflight?.policies === "required";
@@ -49,10 +60,17 @@ export function clusterCheckSpec(
     spread,
     outside,
     pullSecrets,
+    restrictEgress,
     network,
     mostMembers: Math.max(...plan.quorums.map(({ members }) => members.length)),
     claims: Object.fromEntries(
       volumes.map(({ name, service }) => [objectName(name), volumeMiB(plan, service)]),
+    ),
+    exposed: Object.fromEntries(
+      podsOf(plan).flatMap((pod) => {
+        const exposure = exposureOf(plan.cluster, pod);
+        return exposure ? [[exposure.name, pod.main.name]] : [];
+      }),
     ),
     ...(plan.backup && { restic: { image: images.of({ image: resticImage.name }), login: images.login } }),
     ...(plan.tier === "trial" ? {} : { policies: isRequired ? "required" : "expected" }),

@@ -19,7 +19,8 @@ export function clientPort(pod: PlannedPod): PlannedPort | undefined {
 /** Returns the Service spec of a pod. @param ports default: all ports that other pods connect to */
 export function serviceSpec(pod: PlannedPod, ports: readonly PlannedPort[] = dialledPorts(pod)) {
   return {
-    selector: { [labelKey.pod]: pod.name },
+    // On EKS, an egress rule admits a Service's address only if the Service's selector has the rule's labels.
+    selector: { [labelKey.stack]: pod.labels[labelKey.stack] ?? "", [labelKey.pod]: pod.name },
     ...(traitsOf(pod.main.role).reverseLookup ? { clusterIP: "None" } : {}),
     // Members must reach each other before they become ready. The Service has no other pod to route to anyway.
     ...(pod.workload === "StatefulSet" ? { publishNotReadyAddresses: true } : {}),
@@ -38,7 +39,7 @@ export function exposureOf({ outside }: Pick<PlannedCluster, "outside">, pod: Pl
     annotations: merged(outside.annotations, own?.annotations),
     /** Undefined if applications connect to the load balancer's own address. */
     host: own?.host ?? ("host" in outside ? outside.host : undefined),
-    port: outside.type === "TLSRoute" ? outside.port : port.port,
+    port: outside.type === "TLSRoute" ? outside.port : (own?.port ?? port.port),
   };
   if (outside.type === "TLSRoute") {
     // Clients may send the node's name as SNI, so they need no DNS entry.
@@ -52,7 +53,7 @@ export function exposureOf({ outside }: Pick<PlannedCluster, "outside">, pod: Pl
   }
   const balancer = outside.type === "LoadBalancer" ? outside : undefined;
   const spec = {
-    ...serviceSpec(pod, [port]),
+    ...serviceSpec(pod, [{ ...port, port: common.port }]),
     type: outside.type,
     ...(balancer?.sourceRanges ? { loadBalancerSourceRanges: balancer.sourceRanges } : {}),
     ...(balancer?.class ? { loadBalancerClass: balancer.class } : {}),

@@ -12,7 +12,7 @@ import { podName } from "../placement/kubernetes.js";
 import { changedPaths } from "./as-applied.js";
 import { podOf, podsOf, volumeMiB } from "./pods.js";
 import { cpuQuantity, readQuantity, sizeQuantity } from "./quantity.js";
-import { exposureOf, policySpec } from "./traffic.js";
+import { exposureOf, policySpec, serviceSpec } from "./traffic.js";
 import { budgetSpec, deploymentSpec, podSpec } from "./workloads.js";
 
 const withCouchdb = { "fabric.organizations.Org5.stateDatabase": "couchdb" };
@@ -150,6 +150,29 @@ test.each([
   );
 });
 
+test("each Service's selector has the labels of the egress rule, without which EKS blocks its address", () => {
+  const own = clusterPlan({ "cluster.restrictEgress": true });
+  const labels = { "consortium.stack": "prod" };
+  expect(policySpec(own.cluster, podOf(own, "kafka1")).egress).toContainEqual({
+    to: [{ podSelector: { matchLabels: labels } }],
+  });
+  for (const pod of podsOf(own)) {
+    expect(serviceSpec(pod).selector).toEqual({ ...labels, "consortium.pod": pod.name });
+    expect(pod.labels).toMatchObject(serviceSpec(pod).selector);
+  }
+});
+
+test("a load balancer with its own port forwards to the node's port", () => {
+  const services = { "bar.org5.example.com": { port: 8051 } };
+  const own = clusterPlan({
+    "cluster.outside": { type: "LoadBalancer", sourceRanges: ["10.0.0.0/8"], services },
+  });
+  expect(exposureOf(own.cluster, podOf(own, "bar-org5-example-com"))).toMatchObject({
+    port: 8051,
+    spec: { ports: [{ port: 8051, targetPort: "grpc" }] },
+  });
+});
+
 test("only the listed roles are exposed, and a service's host name is only in its own certificate", () => {
   const own = clusterPlan({
     "cluster.outside": {
@@ -205,6 +228,37 @@ test("a chaincode runs on the node of its peer", () => {
   expect(specOf(plan.services.findLast(({ role }) => role === "chaincode")?.server ?? "").affinity).toEqual({
     podAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [beside] },
   });
+});
+
+test("with colocate: preferred, a chaincode requires no node and avoids other peers' chaincodes, and no other pod changes", () => {
+  const loose = clusterPlan({ ...withCouchdb, "cluster.colocate": "preferred" });
+  for (const { name, main } of podsOf(plan))
+    if (main.role !== "chaincode") expect(specOf(name, loose)).toEqual(specOf(name));
+  const { affinity } = specOf(
+    plan.services.findLast(({ role }) => role === "chaincode")?.server ?? "",
+    loose,
+  );
+  const preferred = (labelSelector: object) => ({
+    preferredDuringSchedulingIgnoredDuringExecution: [
+      {
+        weight: expect.any(Number),
+        podAffinityTerm: { topologyKey: "kubernetes.io/hostname", labelSelector },
+      },
+    ],
+  });
+  expect(affinity).toEqual({
+    podAffinity: preferred({ matchLabels: { "consortium.pod": "peer0-org1-example-com" } }),
+    podAntiAffinity: preferred({
+      matchExpressions: [
+        { key: "consortium.serves", operator: "Exists" },
+        { key: "consortium.serves", operator: "NotIn", values: ["peer0-org1-example-com"] },
+      ],
+    }),
+  });
+});
+
+test("the exporter has no anti-affinity, for which GKE Autopilot demands half a CPU", () => {
+  expect(specOf("exporter")).not.toHaveProperty("affinity");
 });
 
 test("a disruption budget allows one member to be evicted", () => {

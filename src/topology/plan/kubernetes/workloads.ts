@@ -1,4 +1,4 @@
-import type { V1Toleration } from "@kubernetes/client-node";
+import type { V1Affinity, V1PodAffinityTerm, V1Toleration } from "@kubernetes/client-node";
 import { sha256 } from "../../../protocols/formats/sha256.js";
 import { objectName, recordsName, specAnnotation } from "../../../runtime/kubernetes/names.js";
 import { labelKey } from "../../../runtime/stored-names.js";
@@ -64,7 +64,7 @@ export function podSpec(plan: ClusterPlan, pod: PlannedPod, images: PodImages) {
     // The API server restores a removed serviceAccountName from the deprecated field, unless we own both.
     ...(serviceAccount ? { serviceAccountName: serviceAccount, serviceAccount } : {}),
     ...(aliases.length > 0 ? { hostAliases: aliases } : {}),
-    affinity: affinityOf(plan.cluster, pod),
+    ...affinityOf(plan.cluster, pod),
     ...(initContainers.length > 0 ? { initContainers } : {}),
     containers: [
       {
@@ -181,41 +181,51 @@ export function guestBudget({ quorums, services }: ClusterPlan, service: Planned
 const node = "kubernetes.io/hostname";
 const zone = "topology.kubernetes.io/zone";
 
-const term = (topologyKey: string, key: string, value: string) => ({
+const term = (topologyKey: string, key: string, value: string): V1PodAffinityTerm => ({
   topologyKey,
   labelSelector: { matchLabels: { [key]: value } },
 });
 
-type Term = ReturnType<typeof term>;
+const requiring = (one: V1PodAffinityTerm) => ({ requiredDuringSchedulingIgnoredDuringExecution: [one] });
 
-const requiring = (one: Term) => ({ requiredDuringSchedulingIgnoredDuringExecution: [one] });
-
-const preferring = (weight: number, ...terms: Term[]) => ({
+const preferring = (weight: number, ...terms: V1PodAffinityTerm[]) => ({
   preferredDuringSchedulingIgnoredDuringExecution: terms.map((podAffinityTerm) => ({
     weight,
     podAffinityTerm,
   })),
 });
 
-/**
- * Returns a pod's affinity, so that a node failure affects at most one member of a quorum. Members run on separate
- * nodes. A dependent pod, such as a chaincode, runs on the same node as the member that it serves. Without that
- * affinity, all chaincode pods could be scheduled on one node.
- */
-function affinityOf({ spread }: Pick<PlannedCluster, "spread">, { name, labels }: PlannedPod) {
-  const { [labelKey.quorum]: quorum = name, [labelKey.serves]: served } = labels;
-  if (served !== undefined) {
-    const beside = term(node, labelKey.pod, served);
-    return { podAffinity: spread === "required" ? requiring(beside) : preferring(100, beside) };
-  }
+/** Returns a pod's affinity, so that a node failure affects at most one member of a quorum. */
+function affinityOf(cluster: PlannedCluster, { name, labels }: PlannedPod): { affinity?: V1Affinity } {
+  const { [labelKey.quorum]: quorum, [labelKey.serves]: served } = labels;
+  if (served !== undefined) return { affinity: dependentAffinity(cluster, served) };
+  if (quorum === undefined) return {};
   const otherNode = term(node, labelKey.quorum, quorum);
   const otherZone = term(zone, labelKey.quorum, quorum);
   return {
-    podAntiAffinity:
-      spread === "required"
-        ? { ...requiring(otherNode), ...preferring(100, otherZone) }
-        : preferring(100, otherNode, otherZone),
-    // A recreated member prefers the node of its dependent pods.
-    podAffinity: preferring(50, term(node, labelKey.serves, name)),
+    affinity: {
+      podAntiAffinity:
+        cluster.spread === "required"
+          ? { ...requiring(otherNode), ...preferring(100, otherZone) }
+          : preferring(100, otherNode, otherZone),
+      // A recreated member prefers the node of its dependent pods.
+      podAffinity: preferring(50, term(node, labelKey.serves, name)),
+    },
   };
+}
+
+/**
+ * A dependent pod, such as a chaincode, runs on the node of the member that it serves. If it may run elsewhere, it avoids
+ * those of other members, which an autoscaler would put on one new node. It only prefers that, because a required
+ * anti-affinity could keep a member from the node that has its volume.
+ */
+function dependentAffinity({ spread, colocate = spread }: PlannedCluster, served: string): V1Affinity {
+  const beside = term(node, labelKey.pod, served);
+  if (colocate === "required") return { podAffinity: requiring(beside) };
+  const matchExpressions = [
+    { key: labelKey.serves, operator: "Exists" },
+    { key: labelKey.serves, operator: "NotIn", values: [served] },
+  ];
+  const apart = preferring(20, { topologyKey: node, labelSelector: { matchExpressions } });
+  return { podAffinity: preferring(100, beside), ...(spread === "required" && { podAntiAffinity: apart }) };
 }

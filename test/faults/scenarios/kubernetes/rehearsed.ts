@@ -91,8 +91,8 @@ export const podsRehearsed: Scenario = {
         findings.note(`the rehearsal took ${Math.round((Date.now() - begun) / 1000)} s`);
         await expectNothingLeft(0);
 
-        await killDuringCopy(stage, "bar-org5-example-com-rehearsal");
-        await expectIsolated(stage, "bar-org5-example-com-rehearsal");
+        await killDuringCopy(stage, "bar-org5-example-com-rehearsal-0");
+        await expectIsolated(stage, "bar-org5-example-com-rehearsal-0");
         await expectNothingLeft(180);
 
         await kubectlInNamespace("create quota full --hard=pods=1");
