@@ -22,22 +22,34 @@ export interface Signer {
  * consumes the first unused signature that matches, so `AND('A.peer', 'A.peer')` needs two peers.
  */
 export function isSatisfied(tree: SignatureTree, signers: readonly Signer[]): boolean {
-  return unusedAfter(tree, signers) !== undefined;
-}
+  const holders = new Map<string, number[]>();
+  for (const [index, { principals }] of signers.entries())
+    for (const principal of principals) holders.getOrInsert(principal, []).push(index);
+  const used: number[] = [];
+  const isUsed = new Set<number>();
+  const releaseAfter = (count: number) => {
+    for (const index of used.splice(count)) isUsed.delete(index);
+  };
 
-function unusedAfter(tree: SignatureTree, signers: readonly Signer[]): readonly Signer[] | undefined {
-  if (typeof tree === "string") {
-    const used = signers.findIndex(({ principals }) => principals.includes(tree));
-    return used < 0 ? undefined : signers.filter((_, index) => index !== used);
+  function consume(part: SignatureTree): boolean {
+    if (typeof part === "string") {
+      const index = holders.get(part)?.find((one) => !isUsed.has(one));
+      if (index === undefined) return false;
+      used.push(index);
+      isUsed.add(index);
+      return true;
+    }
+    const before = used.length;
+    let met = 0;
+    for (const one of part.of) {
+      if (consume(one)) met += 1;
+      if (part.implicit) releaseAfter(before);
+    }
+    if (met < part.outOf) releaseAfter(before);
+    return met >= part.outOf;
   }
-  let unused = signers;
-  let met = 0;
-  for (const part of tree.of) {
-    const left = unusedAfter(part, unused);
-    if (left) met += 1;
-    if (left && !tree.implicit) unused = left;
-  }
-  return met >= tree.outOf ? unused : undefined;
+
+  return consume(tree);
 }
 
 /** The maximum number of candidates whose subsets are searched exhaustively. */
@@ -51,8 +63,9 @@ export function sufficientSigners<S extends Signer>(
   const suffice = (signers: readonly S[]) => policies.every((policy) => isSatisfied(policy, signers));
   if (suffice(candidates)) return candidates;
   // A subset can succeed where the full set fails, because an early rule can consume a later rule's signature.
+  const mentions = policies.map((policy) => Map.groupBy(principalsOf(policy), (one) => one));
   const isContested = ({ principals }: S) =>
-    policies.some((policy) => principalsOf(policy).filter((one) => principals.includes(one)).length > 1);
+    mentions.some((named) => [...new Set(principals)].flatMap((one) => named.get(one) ?? []).length > 1);
   return candidates.some(isContested)
     ? subsets(candidates.slice(0, exhaustiveLimit)).find(suffice)
     : undefined;

@@ -43,6 +43,8 @@ export function readWorkloads(state: State): ReadonlyMap<string, StoredWorkload>
     "kubernetes:PodRevision",
     z.object({ pod: z.object({ name: z.string() }), spec: z.string() }),
   );
+  const revisionsOf = Map.groupBy(revisions, ({ spec }) => spec.pod.name);
+  const named = Map.groupBy(revisions.length > 0 ? state : [], ({ urn }) => nameIn(urn));
   const container = ({ urn, created, outputs }: StateResource) => {
     const labels = (revealSecrets(outputs?.labels) ?? []) as Entries;
     const volumes = (revealSecrets(outputs?.volumes) ?? []) as Entries;
@@ -59,8 +61,8 @@ export function readWorkloads(state: State): ReadonlyMap<string, StoredWorkload>
   const pod = ({ urn, type, modified, outputs }: StateResource) => {
     const name = nameIn(urn);
     const declared = Object(revealSecrets(outputs?.spec)).template?.metadata?.annotations?.[specAnnotation];
-    const revision = revisions.find(({ spec }) => spec.pod.name === name);
-    const since = state.find((one) => nameIn(one.urn) === revision?.name)?.modified ?? modified;
+    const revision = revisionsOf.get(name)?.[0];
+    const since = (revision && named.get(revision.name)?.[0]?.modified) ?? modified;
     return {
       name,
       hasData: type.endsWith(":StatefulSet"),

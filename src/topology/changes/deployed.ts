@@ -14,6 +14,7 @@ import type { Packages } from "../plan/context.js";
 import type { Plan } from "../plan/model/plan.js";
 import { appliedPlan } from "../plan/model/plan.js";
 import { sshTarget } from "../plan/plan.js";
+import { allNamed } from "../plan/services-on.js";
 import { newImageRefusals } from "../rules/index.js";
 import type { GenesisHistory } from "./genesis-settings.js";
 import { currentGenesisSettings } from "./genesis-settings.js";
@@ -139,21 +140,19 @@ export function deployedIdentities(status: Status): Identity[] {
     ...(members.length > 0 ? histories.flatMap((one) => one.storedIdentities?.(status) ?? []) : []),
     ...(status.revision?.spec.identities ?? []),
   ];
-  const servers = status.servers.map((name) => `server ${name}`);
+  const servers = new Set(status.servers.map((name) => `server ${name}`));
   // A server that `consortium recover server` removed holds no data. Its services may move, but must keep their endpoints.
   return [...new Map(all.map((one) => [one.id, one])).values()]
-    .filter(({ id }) => !id.startsWith("server ") || servers.includes(id))
+    .filter(({ id }) => !id.startsWith("server ") || servers.has(id))
     .map((one) => {
       const { server, ...fixed } = one.fixed;
-      return server === undefined || servers.includes(`server ${server}`)
-        ? one
-        : { ...one, fixed, traits: [] };
+      return server === undefined || servers.has(`server ${server}`) ? one : { ...one, fixed, traits: [] };
     });
 }
 
 function bootstrappedMembers({ quorums, preflight }: Status): Identity[] {
   const services = preflight?.servers.flatMap((one) => one.services) ?? [];
-  const portsOf = (member: string) => services.find(({ name }) => name === member)?.ports ?? [];
+  const portsOf = (member: string) => allNamed(services, member)[0]?.ports ?? [];
   return quorums.flatMap((quorum) =>
     quorum.applied.map(({ name, port, server }) => ({
       id: `node ${name}`,
@@ -262,6 +261,6 @@ export function withRevokedCertificates(plan: Plan, status: Status): Plan {
 function withMembers(quorums: Plan["quorums"], services: Plan["services"]): Plan["quorums"] {
   return quorums.map((one) => ({
     ...one,
-    members: one.members.flatMap(({ name }) => services.filter((service) => service.name === name)),
+    members: one.members.flatMap(({ name }) => allNamed(services, name)),
   }));
 }

@@ -2,6 +2,7 @@ import type { Finding, RuleDescription } from "../../config/findings.js";
 import type { Identity } from "../../state/deployment.js";
 import type { Plan } from "../plan/model/plan.js";
 import { describeDeploymentTarget } from "../plan/placement/addresses.js";
+import { allNamed, quorumWith } from "../plan/services-on.js";
 
 /** An identity in the stack file. */
 export interface PlannedIdentity extends Identity {
@@ -84,10 +85,10 @@ export function memberIdentity(
     readonly address?: "fixed" | "free";
   },
 ): PlannedIdentity {
-  const service = plan.services.find((one) => one.name === name);
-  const quorum = plan.quorums.find(({ members }) => members.some((one) => one.name === name));
+  const [service] = allNamed(plan.services, name);
+  const quorum = quorumWith(plan.quorums, name);
   if (!service || !quorum) throw new Error(`${name} is not a member of a quorum`);
-  const server = plan.servers.find((one) => one.name === service.server);
+  const [server] = allNamed(plan.servers, service.server);
   const fixed: Record<string, string> = server ? { server: server.name } : {};
   if (server && address === "fixed") fixed.address = server.address;
   for (const [setting, port] of Object.entries(ports)) {
@@ -115,9 +116,11 @@ export function identityChanges(
   deployed: readonly Identity[],
   planned: readonly PlannedIdentity[],
 ): Finding[] {
-  const removed = new Set(deployed.filter(({ id }) => !planned.some((one) => one.id === id)));
+  const plannedIds = new Set(planned.map(({ id }) => id));
+  const deployedById = Map.groupBy(deployed, ({ id }) => id);
+  const removed = new Set(deployed.filter(({ id }) => !plannedIds.has(id)));
   const errors = new Map<string, Finding>();
-  const swapped = planned.filter(({ id, swappable }) => swappable && !deployed.some((one) => one.id === id));
+  const swapped = planned.filter(({ id, swappable }) => swappable && !deployedById.has(id));
   for (const {
     id,
     path,
@@ -139,7 +142,7 @@ export function identityChanges(
         allowed,
         remedy: `${remedy ?? `restore ${allowed}`}; ${at.endsWith(".address") ? insteadOfAddress : alternative}`,
       });
-    const before = deployed.find((one) => one.id === id);
+    const before = deployedById.get(id)?.[0];
     if (before) {
       if (movable && before.fixed.server !== fixed.server) continue;
       const changed = Object.entries(before.fixed).find(([key, value]) => (fixed[key] ?? value) !== value);

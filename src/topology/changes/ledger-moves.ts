@@ -2,6 +2,7 @@ import type { StoredMember } from "../../state/quorums.js";
 import type { Status } from "../../state/status.js";
 import type { Plan } from "../plan/model/plan.js";
 import type { PlannedService } from "../plan/model/service.js";
+import { allNamed } from "../plan/services-on.js";
 
 /** Where a quorum member has its ledger. */
 interface LedgerLocation {
@@ -32,16 +33,15 @@ export function ledgerMoves({ services }: Pick<Plan, "services">, status: Status
   const started = status.quorums.flatMap((quorum) => quorum.started);
   const applied = status.quorums.flatMap((quorum) => quorum.applied);
   const deployed = status.deployedMembers.map(({ member }) => member);
+  const volumes = Map.groupBy(status.volumes, ({ resource }) => resource);
   return services.flatMap((service) => {
     const [planned] = service.volumes;
     if (!planned) return [];
     const among = (members: readonly StoredMember[]) => {
-      const member = members.find(({ name }) => name === service.name);
+      const [member] = allNamed(members, service.name);
       return member && { server: member.server.name, volume: member.volumes[0] };
     };
-    const stored = status.volumes.find(
-      ({ resource, isClaim }) => !isClaim && resource === (planned.resource ?? planned.name),
-    );
+    const stored = volumes.get(planned.resource ?? planned.name)?.find(({ isClaim }) => !isClaim);
     const reached = {
       volume: stored && { server: service.server, volume: stored.name },
       copy: among(started),

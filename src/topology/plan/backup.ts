@@ -7,7 +7,7 @@ import type { Plan } from "./model/plan.js";
 import type { PlannedQuorum } from "./model/quorum.js";
 import type { BackupMethod } from "./model/role-traits.js";
 import type { PlannedService, PlannedVolume } from "./model/service.js";
-import { groupedBy } from "./services-on.js";
+import { groupedBy, quorumWith } from "./services-on.js";
 import { sidecarsOf } from "./sidecars.js";
 
 /** The image that runs restic on the servers. `restore --delete` needs restic 0.17. */
@@ -18,7 +18,7 @@ export function quorumOfService(
   { quorums }: Pick<Plan, "quorums">,
   { name }: PlannedService,
 ): PlannedQuorum | undefined {
-  return quorums.find(({ members }) => members.some((member) => member.name === name));
+  return quorumWith(quorums, name);
 }
 
 /** Returns how a service's volumes are saved, or undefined if its role cannot be backed up. */

@@ -51,24 +51,20 @@ type Parts = Pick<Required<NetworkPart>, "services" | "own" | "dials" | "hostsFi
 
 type NamedSettings = readonly [name: string, settings: ServerSettings];
 
-/** Returns the servers that server `name` connects to: those in its services' host entries, and the registry. */
-function dialsOf(
-  settings: StackSettings,
-  servers: readonly NamedSettings[],
-  name: string,
-  { services, dials }: Parts,
-): string[] {
-  const addresses = new Set(servicesOn(services, name).flatMap(({ hosts }) => Object.values(hosts)));
+/** Returns a function that lists the servers that a server connects to: those in its services' host entries, and the registry. */
+function dialledBy(settings: StackSettings, servers: readonly NamedSettings[], { services, dials }: Parts) {
+  const atAddress = Map.groupBy(servers, ([, { address }]) => address);
+  const dialsFrom = Map.groupBy(dials, ([from]) => from);
   const registry = settings.images.registry?.server;
-  return servers
-    .filter(
-      ([other, { address }]) =>
-        other !== name &&
-        (addresses.has(address) ||
-          other === registry ||
-          dials.some(([from, to]) => from === name && to === other)),
-    )
-    .map(([other]) => other);
+  return (name: string): string[] => {
+    const addresses = new Set(servicesOn(services, name).flatMap(({ hosts }) => Object.values(hosts)));
+    const dialled = new Set([
+      ...[...addresses].flatMap((address) => atAddress.get(address) ?? []).map(([other]) => other),
+      ...(dialsFrom.get(name) ?? []).map(([, to]) => to),
+      ...(registry === undefined ? [] : [registry]),
+    ]);
+    return [...dialled].filter((other) => other !== name && settings.servers?.[other]).sort(byName);
+  };
 }
 
 /** Plans the servers that run services. Spare servers in an inventory are omitted. */
@@ -77,14 +73,14 @@ function planServers(settings: StackSettings, parts: Parts): PlannedServer[] {
   const used = new Set(services.map((service) => service.server));
   const servers = sortedEntries(settings.servers ?? {});
   const inUse = servers.filter(([name]) => used.has(name));
+  const dialsOf = dialledBy(settings, servers, parts);
+  const hostsOn = Map.groupBy(parts.hostsFiles, ({ on }) => on);
   return inUse.map(([name, server]) => {
     const { rows, dataRoot } = needsOf({ tier: settings.tier, services, networks: own }, name);
-    const hosts = parts.hostsFiles
-      .filter((entry) => entry.on === name)
-      .map(({ host, address }) => [
-        host,
-        address === server.address ? localAddress(planAddresses(server)) : address,
-      ]);
+    const hosts = (hostsOn.get(name) ?? []).map(({ host, address }) => [
+      host,
+      address === server.address ? localAddress(planAddresses(server)) : address,
+    ]);
     const folder = server.dataRoot ?? dataRoot;
     const docker = { ...settings.docker, ...server.docker };
     return {
@@ -100,7 +96,7 @@ function planServers(settings: StackSettings, parts: Parts): PlannedServer[] {
       ...(folder === undefined ? {} : { dataRoot: folder }),
       ...(Object.keys(docker).length === 0 ? {} : { docker }),
       needs: sumOfRows(rows),
-      dials: dialsOf(settings, servers, name, parts),
+      dials: dialsOf(name),
     };
   });
 }

@@ -1,4 +1,5 @@
 import type { PlannedService } from "./model/service.js";
+import { allNamed } from "./services-on.js";
 
 /**
  * Returns the sidecars of a service: dedicated services that it needs to run, such as a peer's state database. A
@@ -9,7 +10,7 @@ export function sidecarsOf<Service extends PlannedService>(
   { name, after = [] }: Pick<PlannedService, "name" | "after">,
   services: readonly Service[],
 ): Service[] {
-  return services.filter((other) => other.belongsTo === name && after.includes(other.name));
+  return after.flatMap((one) => allNamed(services, one)).filter(({ belongsTo }) => belongsTo === name);
 }
 
 /** Adds the parent service of each selected sidecar, because they must stop together. */

@@ -13,6 +13,7 @@ import type { CertificateSource, MaterialSources } from "../../plan/model/materi
 import type { Plan } from "../../plan/model/plan.js";
 import { appliedPlan, workloadName } from "../../plan/model/plan.js";
 import type { PlannedService } from "../../plan/model/service.js";
+import { indexBy } from "../../plan/services-on.js";
 import { sidecarsOf } from "../../plan/sidecars.js";
 import type { UpdateConditions } from "../update-conditions.js";
 import { materialSources } from "./material.js";
@@ -63,8 +64,10 @@ function materialIn({
   ];
 }
 
+const imagesFor = indexBy(({ name, servers }: ResolvedImage) => servers.map((server) => `${name} ${server}`));
+
 const imageOf = ({ images }: Update, { image, server }: PlannedService) =>
-  images.find(({ name, servers }) => name === image && servers.includes(server));
+  imagesFor(images, `${image} ${server}`)[0];
 
 /** Docker runs an image by its ID, so another registry with the same content replaces no container. */
 function imageIdentity({ cluster }: Plan, image: ResolvedImage): string {
@@ -132,6 +135,7 @@ export function compareUpdate(update: Update) {
   const after = fingerprintsOf(update, sources);
   const { kept, issuedAt, renewed } = compareCertificates(sources.certificates, update);
 
+  const bridges = Map.groupBy(plan.bridges ?? [], ({ server }) => server);
   const ownReasons = (service: PlannedService): string[] => {
     const workload = workloads.get(workloadName(plan, service));
     if (!workload) return [];
@@ -139,9 +143,7 @@ export function compareUpdate(update: Update) {
     // A failed update may have issued a certificate without delivering it.
     const isPending = ({ resource }: CertificateSource) =>
       !kept.has(resource) || (issuedAt.get(resource) ?? 0) > Date.parse(workload.since ?? "");
-    const bridge = plan.bridges?.find(
-      ({ name, server }) => name === service.bridge?.network && server === service.server,
-    );
+    const bridge = bridges.get(service.server)?.find(({ name }) => name === service.bridge?.network);
     return [
       ...differing(running?.parts ?? parts, parts),
       ...materialIn(service).flatMap(([part, name]) =>
@@ -152,12 +154,13 @@ export function compareUpdate(update: Update) {
     ];
   };
   const created = plan.services.filter((one) => !workloads.has(workloadName(plan, one)));
-  const sidecars = plan.services.flatMap((one) => sidecarsOf(one, plan.services));
+  const isCreated = new Set(created);
+  const sidecars = new Set(plan.services.flatMap((one) => sidecarsOf(one, plan.services)));
   const restarted = plan.services
-    .filter((one) => !created.includes(one) && !(plan.cluster && sidecars.includes(one)))
+    .filter((one) => !isCreated.has(one) && !(plan.cluster && sidecars.has(one)))
     .flatMap((service) => {
       const changed = sidecarsOf(service, plan.services).filter(
-        (one) => created.includes(one) || ownReasons(one).length > 0,
+        (one) => isCreated.has(one) || ownReasons(one).length > 0,
       );
       const reasons = [...ownReasons(service), ...changed.map(({ role }) => `its ${role}`)];
       const named = [...new Set(reasons)].filter((one) => one !== wholePart);

@@ -3,7 +3,7 @@ import { sanitize } from "../../../runtime/sanitize.js";
 import { pendingHostKey } from "../../../runtime/ssh/host-key.js";
 import { emptyStatus, type Status } from "../../../state/status.js";
 import { channelsOf } from "../../health/availability/channels.js";
-import { outagesOfStopping } from "../../health/availability/evaluate.js";
+import { indispensableServices, outagesOfStopping } from "../../health/availability/evaluate.js";
 import { faultTolerance, unavoidableOutage } from "../../health/quorum/may-restart.js";
 import type { Transaction } from "../../network-type.js";
 import { networkTypes, quorumRulesOf } from "../../networks.js";
@@ -12,7 +12,7 @@ import { appliedPlan, type Plan } from "../../plan/model/plan.js";
 import type { PlannedQuorum } from "../../plan/model/quorum.js";
 import type { PlannedService } from "../../plan/model/service.js";
 import { monitoringRoles } from "../../plan/monitoring/roles.js";
-import { servicesOn } from "../../plan/services-on.js";
+import { quorumWith, servicesOn } from "../../plan/services-on.js";
 
 /** What an update changes. */
 export interface Changes {
@@ -176,9 +176,6 @@ export function summaryIn(output: string): string | undefined {
   return rows.slice(0, end < 0 ? rows.length : end).join("\n");
 }
 
-const quorumOf = ({ quorums }: Plan, service: string | undefined): PlannedQuorum | undefined =>
-  quorums.find(({ members }) => members.some(({ name }) => name === service));
-
 /** Returns one line for each type of quorum, in the order of the update, and one for all other services. */
 function restartLines(plan: Plan, restarted: Changes["restarted"]): string[] {
   const restarts = ({ name }: PlannedService) => restarted.has(name);
@@ -195,7 +192,7 @@ function restartLines(plan: Plan, restarted: Changes["restarted"]): string[] {
     const leader = quorumRulesOf(kind).leaderLast ? ", the leader last" : "";
     return line(members, members.length > 1 ? `: one at a time${leader}` : "");
   });
-  const others = plan.services.filter((one) => restarts(one) && !quorumOf(plan, one.name));
+  const others = plan.services.filter((one) => restarts(one) && !quorumWith(plan.quorums, one.name));
   return [...ofQuorums, ...(others.length > 0 ? [line(others)] : [])];
 }
 
@@ -228,7 +225,7 @@ function outageLines(plan: Plan, changes: Changes): readonly string[] {
   // A member cannot serve without the services that belong to it.
   const quorums = services.map(({ name, belongsTo }) => ({
     name,
-    quorum: quorumOf(plan, belongsTo ?? name),
+    quorum: quorumWith(plan.quorums, belongsTo ?? name),
   }));
   const outages = quorums.flatMap(({ name, quorum }) => {
     if (!quorum) return [{ name, reason: "unavailable during the restart" }];
@@ -244,24 +241,23 @@ function outageLines(plan: Plan, changes: Changes): readonly string[] {
   const named = [...Map.groupBy(outages, ({ reason }) => reason)].map(
     ([reason, all]) => `${list(all.map(({ name }) => name))}: ${reason}`,
   );
-  const ofChannels = channelsOf(plan, previous).flatMap((channel) => {
-    const needed = quorums.filter(
-      ({ name, quorum }) =>
-        outagesOfStopping([channel], [name]).length > 0 ||
-        outages.some((one) => one.name === quorum?.name && channel.quorums.includes(one.name)),
-    );
-    return needed.length > 0
-      ? `${channel.title} is unavailable during the restart of ${list(needed.map(({ name }) => name))}`
-      : [];
+  const channels = channelsOf(plan, previous);
+  const interrupted = new Set(outages.map(({ name }) => name));
+  const position = new Map(services.map(({ name }, index) => [name, index]));
+  const ofQuorum = Map.groupBy(quorums, ({ quorum }) => quorum?.name);
+  const ofChannels = channels.flatMap((channel) => {
+    const ordering = channel.quorums.flatMap((name) => (interrupted.has(name) && ofQuorum.get(name)) || []);
+    const needed = [...indispensableServices(channel).keys(), ...ordering.map(({ name }) => name)]
+      .filter((name) => position.has(name))
+      .sort((a, b) => Number(position.get(a)) - Number(position.get(b)));
+    return needed.length > 0 ? `${channel.title} is unavailable during the restart of ${list(needed)}` : [];
   });
   const ofMachines = updatedMachines.flatMap((server) => {
     const names = servicesOn(plan.services, server).map(({ name }) => name);
     const membersThere = (quorum: PlannedQuorum) =>
       quorum.members.filter((one) => one.server === server).length;
     const lost = [
-      ...channelsOf(plan, previous).flatMap((one) =>
-        outagesOfStopping([one], names).length > 0 ? one.title : [],
-      ),
+      ...channels.flatMap((one) => (outagesOfStopping([one], names).length > 0 ? one.title : [])),
       ...plan.quorums.flatMap((one) =>
         membersThere(one) > Math.max(1, faultTolerance(one, quorumRulesOf(one.kind)) ?? Infinity)
           ? one.name

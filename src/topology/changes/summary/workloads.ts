@@ -9,6 +9,7 @@ import { hasCluster, type Plan, workloadName } from "../../plan/model/plan.js";
 import type { PlannedBridge } from "../../plan/model/server.js";
 import type { PlannedService } from "../../plan/model/service.js";
 import { byName } from "../../plan/names.js";
+import { indexBy } from "../../plan/services-on.js";
 import type { Changes } from "./text.js";
 
 /** Returns the workloads that an update removes, sorted by name. */
@@ -24,7 +25,8 @@ export function removedVolumes(plan: Plan, status: Status): string[] {
   const planned = plan.services
     .flatMap(({ volumes }) => volumes)
     .map(({ name, resource = name }) => (plan.cluster ? objectName(name) : resource));
-  return status.volumes.map(({ resource }) => resource).filter((name) => !planned.includes(name));
+  const kept = new Set(planned);
+  return status.volumes.map(({ resource }) => resource).filter((name) => !kept.has(name));
 }
 
 /** The part that covers a whole container or pod. It is named only if no other part has changed. */
@@ -67,9 +69,11 @@ export function specificationParts(
 /** Returns the resource name of a Docker network. */
 export const bridgeResource = ({ name, server }: PlannedBridge) => `${name}-on-${server}`;
 
+const storedBridges = indexBy(({ resource }: Status["bridges"][number]) => resource);
+
 /** Checks whether the state has this Docker network with a different subnet. */
 export function changesSubnet(planned: PlannedBridge, status: Status): boolean {
-  return status.bridges.some(
-    ({ resource, subnet }) => resource === bridgeResource(planned) && subnet !== planned.subnet,
+  return storedBridges(status.bridges, bridgeResource(planned)).some(
+    ({ subnet }) => subnet !== planned.subnet,
   );
 }

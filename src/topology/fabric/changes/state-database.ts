@@ -3,13 +3,14 @@
 import type { Replay, StateDatabase } from "../../../protocols/fabric/state-database.js";
 import type { Status } from "../../../state/status.js";
 import { appliedPlan, type Plan } from "../../plan/model/plan.js";
+import { allNamed } from "../../plan/services-on.js";
 import type { UpdateRule } from "../../rules/rule.js";
 import type { PlannedChannel } from "../plan/types.js";
 import { deployedFabric } from "../state/status.js";
 
 /** Returns the state database that a plan gives a peer. Undefined for any other name. */
 export function plannedDatabase(plan: Plan | undefined, peer: string): StateDatabase | undefined {
-  const service = plan?.services.find(({ name }) => name === peer);
+  const service = plan && allNamed(plan.services, peer)[0];
   return service?.volumes[0]?.frozen.stateDatabase as StateDatabase | undefined;
 }
 
@@ -96,9 +97,7 @@ export function databaseJoins(plan: Plan, status: Status): LedgerCheck[] {
 export function rebuiltStates(plan: Plan, status: Status): string[] {
   return (["goleveldb", "couchdb"] as const).flatMap((database) => {
     const changes = databaseChanges(plan, status).filter((one) => one.database === database);
-    const owners = changes.flatMap(
-      ({ peer }) => plan.services.find(({ name }) => name === peer)?.owner ?? [],
-    );
+    const owners = changes.flatMap(({ peer }) => allNamed(plan.services, peer)[0]?.owner ?? []);
     return owners.length > 0
       ? `the state of ${[...new Set(owners)].join(", ")} is rebuilt in ${database}; pulumi up first reads the ledgers, and refuses if a record would differ`
       : [];

@@ -12,15 +12,19 @@ import type { Status } from "../../../state/status.js";
 import type { AvailabilityRules } from "../../network-type.js";
 import type { Channel, Requirement } from "../../plan/model/channel.js";
 import type { PlannedService } from "../../plan/model/service.js";
+import { byName } from "../../plan/names.js";
+import { allNamed, indexBy } from "../../plan/services-on.js";
 import { sidecarsOf } from "../../plan/sidecars.js";
+import { chaincodeSubject } from "../changes/history/records.js";
 import { holdersOf, mspIdOfPrincipal } from "../plan/chaincode/collections.js";
 import { releaseOutage } from "../plan/chaincode/release.js";
 import { listedEndpoints } from "../plan/endpoints.js";
 import { kafkaQuorum } from "../plan/ordering/kafka/brokers.js";
 import { ordererQuorum } from "../plan/ordering/orderer.js";
+import { organizationsIn } from "../plan/organizations.js";
 import { foreignMembers, isShared } from "../plan/partners.js";
 import type { FabricPlan, PlannedChaincode, PlannedChannel } from "../plan/types.js";
-import { deployedFabric } from "../state/status.js";
+import { type DeployedFabric, deployedFabric } from "../state/status.js";
 
 type Definition = Pick<PlannedChaincode, "name" | "policy" | "collections">;
 
@@ -35,18 +39,40 @@ interface Endorsement {
   readonly endpoints?: readonly string[];
 }
 
+/** What all channels of a network share. */
+interface Network {
+  readonly fabric: FabricPlan;
+  readonly services: readonly PlannedService[];
+  readonly orderers: readonly PlannedService[];
+  /** The definitions in all channels, by name. */
+  readonly chaincodes: ReadonlyMap<string, readonly PlannedChaincode[]>;
+}
+
+const inChannel = indexBy(({ spec }: { readonly spec: { readonly channel: string } }) => spec.channel);
+
 export const fabricAvailability: AvailabilityRules = {
-  channels: ({ networks: { fabric }, services }, status) =>
-    fabric?.channels.flatMap((channel) => {
+  channels({ networks: { fabric }, services }, status) {
+    if (!fabric) return [];
+    const network = {
+      fabric,
+      services,
+      orderers: services.filter(({ role }) => role === "orderer"),
+      chaincodes: Map.groupBy(
+        fabric.channels.flatMap(({ chaincodes }) => chaincodes),
+        ({ name }) => name,
+      ),
+    };
+    return fabric.channels.flatMap((channel) => {
       const endorsement = asDeployed(channel.name, asPlanned(fabric, channel), status);
-      return endorsement ? channelOf(fabric, channel, endorsement, services) : [];
-    }) ?? [],
+      return endorsement ? channelOf(network, channel, endorsement) : [];
+    });
+  },
   otherOutages(plan, status) {
     const chaincodes = plan.networks.fabric?.channels.flatMap((one) => one.chaincodes) ?? [];
     const channels = fabricAvailability.channels(plan, status);
-    const removed = commitsIn(status).filter(
-      ({ channel, chaincode }) =>
-        !chaincodes.some((one) => one.channel === channel && one.name === chaincode.name),
+    const planned = new Set(chaincodes.map(({ channel, name }) => chaincodeSubject(channel, name)));
+    const removed = committed(deployedFabric(status).commits).filter(
+      ({ channel, chaincode }) => !planned.has(chaincodeSubject(channel, chaincode.name)),
     );
     return [
       ...removed.map(
@@ -59,19 +85,17 @@ export const fabricAvailability: AvailabilityRules = {
 };
 
 /** Checks whether the peers of a channel can find each other. Other owners are assumed to have anchor peers. */
-export function hasAnchors({ organizations }: FabricPlan, channel: PlannedChannel): boolean {
-  return (
-    isShared(channel) ||
-    organizations.some(({ name, anchors }) => channel.organizations.includes(name) && anchors.length > 0)
-  );
+export function hasAnchors(fabric: FabricPlan, channel: PlannedChannel): boolean {
+  return isShared(channel) || organizationsIn(fabric, channel).some(({ anchors }) => anchors.length > 0);
 }
 
 function asPlanned(fabric: FabricPlan, channel: PlannedChannel): Endorsement {
-  const own = fabric.organizations.filter(({ name }) => channel.organizations.includes(name));
+  const own = organizationsIn(fabric, channel).sort((a, b) => byName(a.name, b.name));
+  const joined = new Set(channel.peers);
   return {
     mspIds: [...own, ...foreignMembers(fabric, channel)].map(({ mspId }) => mspId),
     peers: own.flatMap(({ mspId, peers }) =>
-      peers.filter((name) => channel.peers.includes(name)).map((name) => ({ name, mspId })),
+      peers.filter((name) => joined.has(name)).map((name) => ({ name, mspId })),
     ),
     policies: channel.agreement?.policies ?? {},
     definitions: channel.chaincodes.filter(({ isNext }) => !isNext),
@@ -79,9 +103,9 @@ function asPlanned(fabric: FabricPlan, channel: PlannedChannel): Endorsement {
 }
 
 /** Returns the committed definitions, oldest first. */
-function commitsIn(status: Status) {
-  return deployedFabric(status)
-    .commits.flatMap(({ spec, result }) => (result.waiting ? [] : spec))
+function committed(commits: Readonly<DeployedFabric["commits"]>) {
+  return commits
+    .flatMap(({ spec, result }) => (result.waiting ? [] : spec))
     .sort((a, b) => a.chaincode.sequence - b.chaincode.sequence);
 }
 
@@ -90,40 +114,36 @@ function commitsIn(status: Status) {
  * if the status lacks the channel's actions, as in a restore, and undefined for a channel that is yet to be added.
  */
 function asDeployed(channel: string, planned: Endorsement, status: Status): Endorsement | undefined {
-  const { configs, smokeTests, startedChannels } = deployedFabric(status);
-  const desired = configs.find(({ spec }) => spec.channel === channel)?.spec.desired;
-  const tested = smokeTests.find(({ spec }) => spec.channel === channel);
+  const { configs, smokeTests, commits, startedChannels } = deployedFabric(status);
+  const desired = inChannel(configs, channel)[0]?.spec.desired;
+  const [tested] = inChannel(smokeTests, channel);
   if (!desired || !tested)
-    return startedChannels.includes(channel) || smokeTests.length === 0 ? planned : undefined;
+    return smokeTests.length === 0 || startedChannels.includes(channel) ? planned : undefined;
   const joined = tested.spec.organizations.flatMap(({ mspId, peers }) =>
     peers.map(({ name }) => ({ name, mspId })),
   );
-  const commits = commitsIn(status).filter((one) => one.channel === channel);
+  const latest = new Map(
+    committed(inChannel(commits, channel)).map(({ chaincode }) => [chaincode.name, chaincode]),
+  );
   return {
     mspIds: [...desired.organizations, ...(desired.partners ?? [])].map(({ mspId }) => mspId),
     // A peer of a forgotten server would count as one that runs until the end of the update.
     peers: tested.isForgotten ? planned.peers : joined,
     policies: desired.agreement?.policies ?? {},
     endpoints: desired.ordering.organizations.flatMap(({ endpoints }) => endpoints),
-    definitions: planned.definitions.flatMap(
-      ({ name }) => commits.findLast(({ chaincode }) => chaincode.name === name)?.chaincode ?? [],
-    ),
+    definitions: planned.definitions.flatMap(({ name }) => latest.get(name) ?? []),
   };
 }
 
-function channelOf(
-  fabric: FabricPlan,
-  channel: PlannedChannel,
-  endorsement: Endorsement,
-  services: readonly PlannedService[],
-): Channel {
+function channelOf(network: Network, channel: PlannedChannel, endorsement: Endorsement): Channel {
+  const { fabric, services } = network;
   const { name, invitation, addOrderers } = channel;
   const { peers, definitions } = endorsement;
-  const serviceOf = new Map(services.map((service) => [service.name, service]));
+  const serviceOf = (service: string) => allNamed(services, service)[0];
   const signer = (mspId: string) => ({ principals: signerInRole(mspId, "peer").principals });
-  const orderers = invitation && !addOrderers ? [] : services.filter(({ role }) => role === "orderer");
+  const orderers = invitation && !addOrderers ? [] : network.orderers;
   const nodes = peers.flatMap((peer) => {
-    const service = serviceOf.get(peer.name);
+    const service = serviceOf(peer.name);
     if (!service) return [];
     const sidecars = sidecarsOf(service, services).map((one) => one.name);
     const upstream = upstreamOf(service, channel, endorsement, { fabric, orderers });
@@ -131,28 +151,27 @@ function channelOf(
     const endpoints = internal && external ? { endpoints: { internal, external } } : {};
     return { name: peer.name, ...signer(peer.mspId), sidecars, upstream, ...endpoints };
   });
-  const all = fabric.channels.flatMap(({ chaincodes }) => chaincodes);
   const ofChaincodes = definitions.flatMap((definition) => {
-    const namesakes = all.filter((one) => one.name === definition.name);
+    const namesakes = network.chaincodes.get(definition.name) ?? [];
     const own = namesakes.find((one) => one.channel === name);
     const contract = {
       name: definition.name,
-      services: Object.fromEntries((own?.services ?? []).map((one) => [serviceOf.get(one)?.belongsTo, one])),
-      addresses: Object.fromEntries((own?.services ?? []).flatMap((one) => addressEntry(serviceOf.get(one)))),
-      namesakes: namesakes.flatMap((one) =>
-        one.channel === name || one.packageId === own?.packageId ? [] : one.packageId,
-      ),
+      services: Object.fromEntries((own?.services ?? []).map((one) => [serviceOf(one)?.belongsTo, one])),
+      addresses: Object.fromEntries((own?.services ?? []).flatMap((one) => addressEntry(serviceOf(one)))),
+      namesakes: namesakes
+        .filter((one) => one.channel !== name && one.packageId !== own?.packageId)
+        .map(({ packageId }) => packageId),
     };
     return requirementsOf(definition, contract, (text) => policyOf(text, endorsement, channel));
   });
   const foreign = foreignMembers(fabric, channel).flatMap((one) => one.peers.map(() => one.mspId));
-  const known = [...foreign, ...peers.map(({ mspId }) => mspId)];
+  const known = new Set([...foreign, ...peers.map(({ mspId }) => mspId)]);
   const named = ofChaincodes.flatMap(({ policy }) => principalsOf(policy).map(mspIdOfPrincipal));
   const external = [
     ...foreign,
-    ...new Set(named.filter((mspId) => !known.includes(mspId))),
+    ...new Set(named.filter((mspId) => !known.has(mspId))),
     // A removed peer runs until the end of the update.
-    ...peers.flatMap((peer) => (serviceOf.has(peer.name) ? [] : peer.mspId)),
+    ...peers.flatMap((peer) => (serviceOf(peer.name) ? [] : peer.mspId)),
   ].map(signer);
   const gateway = {
     title: "the need for a gateway peer",

@@ -1,4 +1,5 @@
 import { isByzantine, usesBrokers } from "../../../protocols/fabric/consensus-traits.js";
+import { allNamed } from "../../plan/services-on.js";
 import { listedEndpoints } from "./endpoints.js";
 import type { OrderingPlan, PlannedOrganization, PlanWithFabric } from "./types.js";
 
@@ -18,7 +19,7 @@ export function desiredChannel<Bundle, Pem>(
   organizations: Bundle[],
 ) {
   const { version, ordering: planned, channels, partners = [] } = plan.networks.fabric;
-  const { agreement, invitation, partners: admitted } = channels.find(({ name }) => name === channel) ?? {};
+  const { agreement, invitation, partners: admitted } = allNamed(channels, channel)[0] ?? {};
   return {
     version,
     channel,

@@ -6,6 +6,7 @@ import { storedPaths } from "../../../runtime/stored-names.js";
 import type { NetworkPart } from "../../network-type.js";
 import type { PlannedService } from "../../plan/model/service.js";
 import { nodeName, sortedEntries } from "../../plan/names.js";
+import { allNamed } from "../../plan/services-on.js";
 import type { FabricContext } from "./context.js";
 import { everyOrganization, type WrittenNode, writtenServices } from "./organizations.js";
 import { placementsOf } from "./placements.js";
@@ -30,8 +31,14 @@ export const hostsOf = ({
 }: Omit<ForeignNodes, "mspId" | "tlsCas">): string[] =>
   [...peers, ...orderers, ...consenters].map((one) => parseEndpoint(one).host.toLowerCase());
 
+const knownForeignHosts = new WeakMap<FabricContext, Record<string, string>>();
+
 /** Returns the IPv4 addresses of other owners' host names. No file can redirect a name of the stack's own nodes. */
-export function foreignHosts({ fabric, packages, placement }: FabricContext): Record<string, string> {
+export function foreignHosts(context: FabricContext): Readonly<Record<string, string>> {
+  return knownForeignHosts.getOrInsertComputed(context, findForeignHosts);
+}
+
+function findForeignHosts({ fabric, packages, placement }: FabricContext): Record<string, string> {
   const files = [packages.invitations, packages.partners].flatMap((all) =>
     sortedEntries<Pick<Partner, "hosts">>(all ?? {}),
   );
@@ -85,11 +92,14 @@ export function hostsFileEntries(
   const foreign = [...new Set(nodes.map(({ server }) => server))].flatMap((on) =>
     Object.entries(foreignHosts(context)).map(([host, address]) => ({ on, host, address })),
   );
+  const peers = Map.groupBy(
+    nodes.filter(({ role }) => role === "peer"),
+    ({ owner }) => owner,
+  );
   const own = nodes.flatMap((node) => {
     const address = context.placement.addressOf(node.server);
-    const callers = nodes
-      .filter(({ role, owner }) => node.role === "orderer" || (role === "peer" && owner === node.owner))
-      .filter(({ server }) => server === node.server || isIP(address));
+    const all = node.role === "orderer" ? nodes : (peers.get(node.owner) ?? []);
+    const callers = isIP(address) ? all : all.filter(({ server }) => server === node.server);
     return [...new Set(callers.map(({ server }) => server))].map((on) => ({ on, host: node.name, address }));
   });
   return [...own, ...foreign];
@@ -115,7 +125,7 @@ export function planExternal(
   for (const organization of everyOrganization(context.fabric))
     for (const node of writtenServices(organization)) {
       const name = nodeName(node.name, organization.domain);
-      const port = nodes.find((one) => one.name === name)?.ports[0]?.port;
+      const port = allNamed(nodes, name)[0]?.ports[0]?.port;
       const endpoint = port === undefined ? undefined : externalEndpointOf(context, node, port);
       if (endpoint) external[name] = endpoint;
       const names = [...(node.externalEndpoint ? [node.externalEndpoint.host] : []), ...(node.sans ?? [])];

@@ -3,7 +3,8 @@ import type { FabricSettings } from "../../../config/fabric/schema.js";
 import type { Path } from "../../../config/findings.js";
 import { defaultMspId, sortedEntries } from "../../plan/names.js";
 import type { Override } from "../../plan/overrides.js";
-import type { Endpoint } from "./types.js";
+import { allNamed } from "../../plan/services-on.js";
+import type { Endpoint, FabricPlan, PlannedChannel, PlannedOrganization } from "./types.js";
 
 /** An orderer or a peer as written in the stack. */
 export interface WrittenNode extends Pick<Override["settings"], "env"> {
@@ -107,4 +108,12 @@ function nodes(
   entries: FabricSettings["ordering"]["orderers"],
 ): WrittenNode[] {
   return sortedEntries(entries).map(([name, placed]) => ({ ...placed, role, name, path: [...path, name] }));
+}
+
+/** Returns the stack's organisations in a channel, in the channel's order. */
+export function organizationsIn(
+  fabric: FabricPlan,
+  { organizations }: PlannedChannel,
+): PlannedOrganization[] {
+  return [...new Set(organizations)].flatMap((name) => allNamed(fabric.organizations, name));
 }

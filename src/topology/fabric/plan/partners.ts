@@ -1,7 +1,9 @@
 /** Plans how the stack's nodes and those of other owners reach each other. */
+
 import { isIPv4 } from "node:net";
 import type { PlannedPartner } from "../../plan/model/plan.js";
 import { defaultMspId, sortedEntries } from "../../plan/names.js";
+import { indexBy } from "../../plan/services-on.js";
 import type { FabricContext } from "./context.js";
 import { foreignHosts, parseEndpoint } from "./endpoints.js";
 import { everyOrganization } from "./organizations.js";
@@ -15,13 +17,16 @@ export const isShared = ({ partners, invitation }: PlannedChannel): boolean =>
 export const sharesOrdering = ({ partners, addOrderers }: PlannedChannel): boolean =>
   Boolean(partners ?? addOrderers);
 
+const withMspId = indexBy(({ mspId }: { readonly mspId: string }) => mspId);
+
 /** Returns the other owners' organisations that the stack knows in a channel. An imported bundle takes precedence. */
 export function foreignMembers(
   { partners = [], organizations, ordering }: FabricPlan,
   channel: PlannedChannel,
 ): ForeignNodes[] {
-  const own = [...organizations, ...ordering.organizations].map(({ mspId }) => mspId);
-  const invited = (channel.invitation?.members ?? []).filter(({ mspId }) => !own.includes(mspId));
+  const isOwn = (mspId: string) =>
+    [organizations, ordering.organizations].some((own) => withMspId(own, mspId).length > 0);
+  const invited = (channel.invitation?.members ?? []).filter(({ mspId }) => !isOwn(mspId));
   return [
     ...partners.filter(({ name }) => channel.partners?.includes(name)),
     ...invited.map((one) => ({

@@ -2,6 +2,7 @@ import { containerOf, dataVolume, inDirectory, limitsOf } from "../../plan/conte
 import type { PlannedService } from "../../plan/model/service.js";
 import { defaultMspId, nodeName, sortedEntries } from "../../plan/names.js";
 import { secondaryPort } from "../../plan/ports.js";
+import { indexBy } from "../../plan/services-on.js";
 import type { AddressOverride } from "./address-overrides.js";
 import type { FabricContext } from "./context.js";
 import { type CouchDB, couchdbUser } from "./couchdb.js";
@@ -81,11 +82,12 @@ function addressNumber(grpc: number): number {
   return Number.isInteger(steps) && steps >= 0 ? steps + 1 : grpc;
 }
 
+/** Returns those of the peers that belong to an organisation. */
+export const peersOf = indexBy(({ organization }: Pick<PeerOnServer, "organization">) => organization);
+
 /** Returns a peer's gossip bootstrap list. It is the peer itself if there is no other entry. */
 function bootstrapOf(peer: PeerOnServer, all: readonly PeerOnServer[]): string {
-  const others = all.filter(
-    (p) => p.bootstrap && p.organization === peer.organization && p.name !== peer.name,
-  );
+  const others = peersOf(all, peer.organization).filter((p) => p.bootstrap && p.name !== peer.name);
   return (others.length > 0 ? others : [peer]).map((p) => `${p.host}:${p.grpc}`).join(" ");
 }
 

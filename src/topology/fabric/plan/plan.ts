@@ -22,7 +22,7 @@ import { planConsensus } from "./ordering/kinds.js";
 import { type OrdererMember, ordererEndpoints, ordererQuorum, planOrderers } from "./ordering/orderer.js";
 import { everyOrganization, monitorUser, writtenServices } from "./organizations.js";
 import { planPartners } from "./partners.js";
-import { type PeerMember, placePeers, planPeer } from "./peer.js";
+import { type PeerMember, peersOf, placePeers, planPeer } from "./peer.js";
 import { withAwaited, withPaused } from "./peer-start.js";
 import { placementsOf } from "./placements.js";
 import type { PeerOnServer, PlannedChannel, PlannedOrganization } from "./types.js";
@@ -35,7 +35,7 @@ function planOrganizations(
   peers: readonly PeerOnServer[],
 ): PlannedOrganization[] {
   return everyOrganization(context.fabric).map(({ name, mspId, domain, users, signer, fabricCa }) => {
-    const own = peers.filter((peer) => peer.organization === name);
+    const own = peersOf(peers, name);
     const clientCas =
       new Map(Object.entries(context.packages.clientCas ?? {})).get(name) ??
       (fabricCa && { roots: [], intermediates: [], crls: [] });
@@ -88,6 +88,8 @@ function planFabric(context: FabricContext, consensus: Consensus): NetworkPart {
     dialled: consensus.orderersDialEachOther ? [] : orderers,
     overrides: addressOverrides(context, orderers, endpoints, planExternal(context, orderers).external),
   };
+  const certificates = lifetimeOf(fabric);
+  const cas = everyOrganization(fabric).flatMap((one) => planFabricCa(context, one, certificates) ?? []);
   const channels = planChannels(context, placed).map((one) => withPausedPeers(context, one, placed));
   const known = new Map<string, ChannelPeers>([
     ...(context.packages.channelPeers ?? []),
@@ -96,9 +98,10 @@ function planFabric(context: FabricContext, consensus: Consensus): NetworkPart {
   const deletedChannels = (context.packages.deletedChannels ?? []).filter(
     (name) => !Object.hasOwn(fabric.channels, name),
   );
+  const pausing = [...known].filter(([, { paused }]) => paused?.length);
   const peers = placed.map((peer) => {
     const planned = planPeer(context, peer, placed, ordering, couchdbs.get(peer.name));
-    const paused = [...known].flatMap(([name, one]) => (one.paused?.includes(peer.name) ? name : []));
+    const paused = pausing.flatMap(([name, one]) => (one.paused?.includes(peer.name) ? name : []));
     // A restored peer must not serve a deleted channel, which lacks all later revocations.
     const unserved = [...paused, ...deletedChannels].sort();
     const command = context.packages.withoutAwaited?.includes(peer.name)
@@ -111,8 +114,6 @@ function planFabric(context: FabricContext, consensus: Consensus): NetworkPart {
     !fabric.ordering.endpoints &&
     context.packages.fabric?.form === "addresses";
   const chaincodes = planChaincodeServices(context, channels, peers);
-  const certificates = lifetimeOf(fabric);
-  const cas = everyOrganization(fabric).flatMap((one) => planFabricCa(context, one, certificates) ?? []);
   const all = planOrganizations(context, orderers, placed);
   const organizations = all.filter(({ name }) => Object.hasOwn(fabric.organizations, name));
 
@@ -131,7 +132,7 @@ function planFabric(context: FabricContext, consensus: Consensus): NetworkPart {
       .map(({ name }) => ({
         name: `peers-${name}`,
         kind: "peer",
-        members: peers.filter((peer) => peer.organization === name),
+        members: peersOf(peers, name),
       }))
       .filter((quorum) => quorum.members.length > 0),
   ];
@@ -178,11 +179,12 @@ function withPausedPeers(
   placed: readonly PeerOnServer[],
 ): PlannedChannel {
   const before = packages.channelPeers?.get(channel.name);
-  const ofMembers = placed
-    .filter(({ organization }) => channel.organizations.includes(organization))
-    .map(({ name }) => name);
+  const ofMembers = new Set(
+    channel.organizations.flatMap((one) => peersOf(placed, one).map(({ name }) => name)),
+  );
+  const joined = new Set(channel.peers);
   const paused = (before?.peers ?? []).filter(
-    (name) => !channel.peers.includes(name) && (ofMembers.includes(name) || before?.paused?.includes(name)),
+    (name) => !joined.has(name) && (ofMembers.has(name) || before?.paused?.includes(name)),
   );
   return paused.length > 0 ? { ...channel, paused } : channel;
 }

@@ -1,5 +1,5 @@
 import { emptyStatus } from "../../../state/status.js";
-import { outagesOfStopping } from "../../health/availability/evaluate.js";
+import { indispensableServices } from "../../health/availability/evaluate.js";
 import type { Plan } from "../../plan/model/plan.js";
 import type { Rule } from "../../rules/rule.js";
 import { fabricAvailability } from "../health/availability.js";
@@ -13,8 +13,9 @@ export const channelRedundancy: Rule<Plan> = {
   check(plan, at) {
     if (plan.tier !== "production") return [];
     return fabricAvailability.channels(plan, emptyStatus).flatMap((channel) => {
+      const broken = indispensableServices(channel);
       const needed = channel.nodes.flatMap(({ name }) =>
-        outagesOfStopping([channel], [name]).map(({ requirement }) => ({ name, requirement })),
+        broken.has(name) ? { name, requirement: broken.get(name) } : [],
       );
       if (!needed[0]) return [];
       return at(["fabric", "channels", channel.name], {

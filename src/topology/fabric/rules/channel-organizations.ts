@@ -11,19 +11,21 @@ export const channelOrganizations: Rule<FabricSettings> = {
   source: "project rule",
   check({ channels, organizations, partners }, at) {
     const known = Object.keys({ ...organizations, ...partners });
-    return Object.entries(channels).flatMap(([name, channel]) =>
-      channel.organizations.flatMap((organization, index) => {
-        const missing = known.filter((one) => !channel.organizations.includes(one));
-        const unknown = !known.includes(organization);
-        if (!unknown && channel.organizations.indexOf(organization) === index) return [];
+    const isKnown = new Set(known);
+    return Object.entries(channels).flatMap(([name, channel]) => {
+      const listed = Map.groupBy(channel.organizations.keys(), (index) => channel.organizations[index]);
+      return channel.organizations.flatMap((organization, index) => {
+        const unknown = !isKnown.has(organization);
+        if (!unknown && listed.get(organization)?.[0] === index) return [];
+        const missing = known.filter((one) => !listed.has(one));
         return at(["channels", name, "organizations", index], {
           message: unknown ? "unknown organisation" : "duplicate organisation",
           found: organization,
           allowed: known.join(", "),
           remedy: (unknown && suggestion(organization, missing)) || "correct the name, or remove it",
         });
-      }),
-    );
+      });
+    });
   },
 };
 

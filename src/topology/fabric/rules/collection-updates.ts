@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { type CollectionSettings, definitionsIn } from "../../../config/fabric/schema.js";
 import { collectionsIn, normalCollection } from "../../../protocols/fabric/definition.js";
+import { allNamed } from "../../plan/services-on.js";
 import type { ProposedUpdate, UpdateRule } from "../../rules/rule.js";
 import { chaincodeSubject } from "../changes/history/records.js";
 import { everyEligiblePeer, isReadByOthers } from "../plan/chaincode/collection-defaults.js";
@@ -11,11 +12,10 @@ import { hasOtherOwners } from "./stack.js";
 /** Returns each collection as it is written and as it is planned, with its chaincode's committed definition. */
 function everyCollection({ settings: { fabric }, plan, status }: ProposedUpdate) {
   if (!fabric) return [];
-  const chaincodes = plan.networks.fabric?.channels.flatMap((one) => one.chaincodes) ?? [];
+  const channels = plan.networks.fabric?.channels ?? [];
   return definitionsIn(fabric).flatMap(({ channel, name, isNext, settings, path }) => {
-    const planned = chaincodes.find(
-      (one) => one.channel === channel && one.name === name && Boolean(one.isNext) === isNext,
-    );
+    const chaincodes = allNamed(channels, channel)[0]?.chaincodes ?? [];
+    const planned = allNamed(chaincodes, name).find((one) => Boolean(one.isNext) === isNext);
     const ofChannel = fabric.channels[channel];
     return settings.collections.map((written, index) => ({
       written,

@@ -151,8 +151,9 @@ export const certificateName: Rule<Plan> = {
         ];
         return ports.flatMap(({ port }) => [...dnsNames, ...ipAddresses].map((name) => `${name}:${port}`));
       });
+    const certified = new Set(known);
     return endpointsOf(plan)
-      .filter(({ endpoint }) => !known.includes(endpoint))
+      .filter(({ endpoint }) => !certified.has(endpoint))
       .map(({ endpoint, by }) =>
         at(["fabric"], {
           message: `${by} would connect to an endpoint that is in no certificate`,

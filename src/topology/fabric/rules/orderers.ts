@@ -2,6 +2,7 @@ import type { FabricSettings } from "../../../config/fabric/schema.js";
 import { isByzantine, usesBrokers } from "../../../protocols/fabric/consensus-traits.js";
 import type { Plan } from "../../plan/model/plan.js";
 import { addressFor } from "../../plan/placement/servers.js";
+import { allNamed } from "../../plan/services-on.js";
 import type { Rule } from "../../rules/rule.js";
 import { everyOrderer } from "../plan/organizations.js";
 import { hasFabric } from "../plan/types.js";
@@ -49,7 +50,7 @@ export const ordererNames: Rule<Plan> = {
       .flatMap((peer) =>
         dialled
           .filter(({ host, address = "" }) => {
-            const own = plan.servers.find(({ name }) => name === peer.server);
+            const [own] = allNamed(plan.servers, peer.server);
             return (own?.hosts ?? peer.hosts)[host] !== addressFor(peer, own, address);
           })
           .map(({ host, address }) =>

@@ -4,7 +4,6 @@ import { applicationGroup } from "../../../protocols/fabric/blocks/channel-group
 import {
   group,
   isSatisfied,
-  minimalSigners,
   parseSignaturePolicy,
   policyAt,
   type SignatureTree,
@@ -12,6 +11,7 @@ import {
   signerInRole,
 } from "../../../protocols/fabric/blocks/index.js";
 import { peerOrganizationPolicies } from "../../../protocols/fabric/blocks/policy/policies.js";
+import { sufficientSigners } from "../../../protocols/policy.js";
 import { type Rule, runRules, type Violation } from "../../rules/rule.js";
 import { holdersOf } from "../plan/chaincode/collections.js";
 import { chaincodePolicy } from "./chaincode-policy.js";
@@ -201,7 +201,9 @@ function unmet(
 ): Problem[] {
   const alone = (signer: Signer) => isSatisfied(policy, [signer]);
   if (
-    how === "together" ? minimalSigners([policy], signers) : signers[how === "each" ? "every" : "some"](alone)
+    how === "together"
+      ? sufficientSigners([policy], signers)
+      : signers[how === "each" ? "every" : "some"](alone)
   )
     return [];
   const all = signers.map(({ principals }) => principals.at(-1));

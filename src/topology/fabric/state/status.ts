@@ -8,6 +8,7 @@ import { readActions, readRecords, readStash } from "../../../state/read.js";
 import type { State } from "../../../state/resources.js";
 import { nameIn, ofType } from "../../../state/resources.js";
 import type { Status } from "../../../state/status.js";
+import { allNamed } from "../../plan/services-on.js";
 import type { ChannelPeers, KnownChannel } from "../changes/history/records.js";
 import {
   chaincodeRecord,
@@ -122,7 +123,7 @@ export function actionNamed<One extends StoredAction<unknown, unknown>>(
   actions: readonly One[],
   name: string,
 ): One | undefined {
-  return actions.find((one) => one.name === name && !one.isForgotten);
+  return allNamed(actions, name).find((one) => !one.isForgotten);
 }
 
 /** Returns the channel whose deletion is unfinished. */

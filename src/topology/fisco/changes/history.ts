@@ -8,6 +8,7 @@ import { ledgerMoves } from "../../changes/ledger-moves.js";
 import type { Plan } from "../../plan/model/plan.js";
 import type { PlannedService } from "../../plan/model/service.js";
 import { byName } from "../../plan/names.js";
+import { allNamed } from "../../plan/services-on.js";
 import { networkFiles, sealerQuorum } from "../plan/node.js";
 import { chainDigest } from "../plan/partners/files.js";
 import { invitationOf, partnerNodes } from "../plan/partners/plan.js";
@@ -153,7 +154,7 @@ export function withHistory(plan: Plan, planned: FiscoPlan, status: Status): Pla
   const order = joinOrder(fisco, record);
   const dialledBy = (node: FiscoNode) => order.slice(0, order.indexOf(node));
   const withDials = (service: PlannedService): PlannedService => {
-    const node = fisco.nodes.find(({ name }) => name === service.name);
+    const [node] = allNamed(fisco.nodes, service.name);
     const files = node ? networkFiles(fisco, node, dialledBy(node)) : [];
     return {
       ...service,

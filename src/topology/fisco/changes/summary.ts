@@ -13,7 +13,8 @@ import { nextRecord } from "./history.js";
 /** Describes the keys and the material of a chain after an update. Its certificates are derived from its keys. */
 export function fiscoSources(fisco: FiscoPlan, status: Status): MaterialSources {
   const { all, current, planned, stored } = keyResources("fisco-keys", fisco, status);
-  const resourceOf = (id: string) => all.find((one) => one.id === current(id))?.resource;
+  const resources = new Map(all.map(({ id, resource }) => [id, resource]));
+  const resourceOf = (id: string) => resources.get(current(id));
   const invitation = invitationOf(fisco);
   const term = [fisco.validityDays, invitation?.ca, invitation?.certificate];
   const material = planMaterial(fisco).map(({ name, keys }) => [

@@ -54,15 +54,13 @@ export function planMaterial(
   >,
 ): PlannedMaterial[] {
   const invitation = invitationOf(plan);
+  const byId = Map.groupBy(plan.certificates, ({ id }) => id);
   const withIssuers = (id: string): PlannedFiscoCertificate[] =>
-    plan.certificates.flatMap((one) => {
-      if (one.id !== id) return [];
-      return one.issuer === id ? [one] : [...withIssuers(one.issuer), one];
-    });
-  const trusted = [certificateId.chain, ...plan.agencies.map(({ name }) => trustedId(plan, name))];
+    (byId.get(id) ?? []).flatMap((one) => (one.issuer === id ? [one] : [...withIssuers(one.issuer), one]));
+  const trusted = new Set([certificateId.chain, ...plan.agencies.map(({ name }) => trustedId(plan, name))]);
   const ofCertificates = plan.certificates.flatMap(({ id, use }) => {
     // During a CA rotation, a file of trusted CAs has both roots.
-    const ids = trusted.includes(id) ? [id, certificateId.otherChain] : [id];
+    const ids = trusted.has(id) ? [id, certificateId.otherChain] : [id];
     const path = ids.flatMap(withIssuers);
     const part = (name: string, field: "bundle" | "key"): PlannedMaterial => ({
       name,

@@ -1,6 +1,7 @@
 import { isAir, nodeDirectory } from "../../../protocols/fisco/release.js";
 import { containerOf, dataVolume, inDirectory, limitsOf } from "../../plan/context.js";
 import type { PlannedFile, PlannedService } from "../../plan/model/service.js";
+import { allNamed, servicesOn } from "../../plan/services-on.js";
 import { airConfigFile, peersFile } from "./air-files.js";
 import { certificateId, trustedId } from "./certificates/planned.js";
 import { iniText } from "./ini.js";
@@ -62,7 +63,7 @@ export function planNode(context: FiscoContext, chain: FiscoPlan, node: FiscoNod
       ...networkFiles(
         chain,
         node,
-        chain.nodes.filter(({ name }) => node.dials.includes(name)),
+        node.dials.flatMap((name) => allNamed(chain.nodes, name)),
       ),
       { ...text("run.sh", script), mode: "0755" },
       ...(isAir(chain) ? airKeyFiles(chain, node) : keyFiles(node)),
@@ -83,7 +84,7 @@ export function planNode(context: FiscoContext, chain: FiscoPlan, node: FiscoNod
     limits: context.share(limitsOf(context, role), {
       server: node.server,
       role,
-      beside: chain.nodes.filter(({ server }) => server === node.server).length,
+      beside: servicesOn(chain.nodes, node.server).length,
     }),
     // SIGKILL can corrupt RocksDB (FISCO-BCOS issues 1895, 2203), so the node gets a long grace period.
     stopSeconds: 60,

@@ -21,6 +21,7 @@ const weightOf = (sealers: readonly NodeOnServer[]) => sum(sealers.map(({ weight
 /** Returns the servers or zones that hold more than f. Servers without a zone belong to none. */
 function overloaded({ fisco, servers }: FiscoStack, kind: "server" | "zone"): Overloaded[] {
   const all = sealersOf(fisco);
+  const mayFail = faultsTolerated(weightOf(all));
   const placeOf = ({ settings: { server } }: NodeOnServer) =>
     (kind === "server" ? server : servers[server]?.zone) ?? "";
   return [...groupedBy(all, placeOf)]
@@ -28,7 +29,7 @@ function overloaded({ fisco, servers }: FiscoStack, kind: "server" | "zone"): Ov
     .sort(([a], [b]) => byName(a, b))
     .flatMap(([place, sealers]): Overloaded[] => {
       if (sealers.length > faultsTolerated(all.length)) return [{ place, sealers, by: "count" }];
-      return weightOf(sealers) > faultsTolerated(weightOf(all)) ? [{ place, sealers, by: "weight" }] : [];
+      return weightOf(sealers) > mayFail ? [{ place, sealers, by: "weight" }] : [];
     });
 }
 

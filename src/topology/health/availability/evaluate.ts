@@ -262,6 +262,29 @@ export function outagesOfStopping(
   });
 }
 
+/**
+ * Returns the services whose stop alone interrupts a healthy channel, each with the first requirement that it breaks. It
+ * is faster than {@link outagesOfStopping} for each service, because a group of nodes that can be spared is not divided.
+ */
+export function indispensableServices(channel: Channel): Map<string, string> {
+  const healthy = { quorums: [] };
+  const found = new Map<string, string>();
+  for (const requirement of channel.requirements) {
+    const nodes = nodeStates(channel, requirement, healthy);
+    const isMetBy = satisfies(channel, requirement, healthy);
+    const neededAmong = (start: number, count: number): NodeState[] => {
+      if (isMetBy(nodes.toSpliced(start, count))) return [];
+      if (count === 1) return nodes.slice(start, start + 1);
+      const half = Math.floor(count / 2);
+      return [...neededAmong(start, half), ...neededAmong(start + half, count - half)];
+    };
+    const needed = isMetBy(nodes) ? neededAmong(0, nodes.length) : [];
+    for (const service of needed.flatMap(({ services }) => services))
+      found.getOrInsert(service, requirement.title);
+  }
+  return found;
+}
+
 /** Returns a function that explains why a running node cannot take over from the leaving ones yet. */
 function syncFault(channel: Channel, leaving: readonly ChannelNode[], observed: ChannelObservation) {
   const heightOf = ({ name }: ChannelNode) => {

@@ -16,15 +16,17 @@ export interface NeededImage {
 export function neededImages(plan: Pick<Plan, "services" | "servers" | "quorums" | "backup">): NeededImage[] {
   const jobs = plan.backup ? savedServices(plan).map((one) => ({ ...one, image: resticImage.name })) : [];
   const users = [...plan.services, ...jobs];
-  return [...new Set(users.map(({ image }) => image))].sort(byName).map((name) => {
-    const services = users.filter(({ image }) => image === name);
-    return {
-      name,
-      servers: plan.servers
-        .filter((server) => services.some((service) => service.server === server.name))
-        .map((server) => ({ name: server.name, arch: server.arch }))
-        .sort((a, b) => byName(a.name, b.name)),
-      isRegistry: services.some(({ role }) => role === "registry"),
-    };
-  });
+  return [...Map.groupBy(users, ({ image }) => image)]
+    .sort(([a], [b]) => byName(a, b))
+    .map(([name, services]) => {
+      const used = new Set(services.map(({ server }) => server));
+      return {
+        name,
+        servers: plan.servers
+          .filter((server) => used.has(server.name))
+          .map((server) => ({ name: server.name, arch: server.arch }))
+          .sort((a, b) => byName(a.name, b.name)),
+        isRegistry: services.some(({ role }) => role === "registry"),
+      };
+    });
 }

@@ -7,7 +7,7 @@ import { labelKey } from "../../../runtime/stored-names.js";
 import type { ClusterPlan } from "../model/plan.js";
 import type { PlannedService } from "../model/service.js";
 import { sortedEntries } from "../names.js";
-import { servicesOn } from "../services-on.js";
+import { allNamed, indexBy, servicesOn } from "../services-on.js";
 import { sidecarsOf } from "../sidecars.js";
 
 /** A pod with its services. */
@@ -22,18 +22,22 @@ export interface PlannedPod extends Pod {
   readonly settings: ClusterSettings["roles"][string];
 }
 
+const quorumsInPod = indexBy(({ members }: ClusterPlan["quorums"][number]) =>
+  members.map(({ server }) => server),
+);
+
 /** Returns the named pod. @throws Error if it is not in the plan */
 export function podOf(
   { stack, cluster, services, quorums, partners = [] }: ClusterPlan,
   name: string,
 ): PlannedPod {
-  const pod = cluster.pods.find((one) => one.name === name);
+  const [pod] = allNamed(cluster.pods, name);
   const inside = servicesOn(services, name);
   const sidecars = inside.flatMap((service) => sidecarsOf(service, inside));
   const main = inside.find((service) => !sidecars.includes(service));
   if (!pod || !main) throw new Error(`no pod ${name} in the plan`);
-  const quorum = quorums.find(({ members }) => members.some((member) => member.server === name));
-  const served = services.find((service) => service.name === main.belongsTo);
+  const [quorum] = quorumsInPod(quorums, name);
+  const [served] = allNamed(services, main.belongsTo ?? "");
   const layers = [cluster, ...[...sidecars, main].flatMap(({ role }) => cluster.roles[role] ?? [])];
   const last = (key: "priorityClass" | "serviceAccount") => layers.flatMap((one) => one[key] ?? []).at(-1);
   const settings = {

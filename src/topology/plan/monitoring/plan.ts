@@ -20,6 +20,7 @@ import { memberPortsOf, type PlannedQuorum } from "../model/quorum.js";
 import type { PlannedPort, PlannedService, ReadyCheck } from "../model/service.js";
 import { byName } from "../names.js";
 import { planAddresses } from "../placement/servers.js";
+import { allNamed, quorumWith, servicesOn } from "../services-on.js";
 import { nodeExporter, prometheusServices } from "./prometheus.js";
 import { readinessPort } from "./readiness.js";
 import { hasExporter } from "./roles.js";
@@ -86,7 +87,7 @@ export function planMonitoring(
   const channels = onServers ? monitoredChannels(networks) : [];
 
   const sites = servers.sort(byName).map((server): Site => {
-    const own = all.filter((one) => !onServers || one.server === server);
+    const own = onServers ? servicesOn(all, server) : all;
     const probed = own.flatMap((service) => {
       const found = probeOf(context, networks, service);
       if (!found) return [];
@@ -135,7 +136,7 @@ function pathsOf(
   const isResolved = (endpoint: string) => /^[\d.]+:/.test(endpoint);
   const withAddress = (endpoint: string) =>
     endpoint.replace(/^[^:]+/, (host) => {
-      const server = services.find(({ name }) => name === host)?.server;
+      const server = allNamed(services, host)[0]?.server;
       return server === undefined ? host : placement.addressOf(server);
     });
   const upstream = Object.entries(upstreamOf(channels, node))
@@ -260,7 +261,7 @@ function readinessPortOf({ placement, ports }: StackBase, { quorums }: Monitored
 
 /** Returns an empty directory on each disk with data outside Docker's data-root. Its mount shows the disk's state, and no data. */
 function dataDirectoriesOn(server: string, services: readonly PlannedService[]) {
-  const volumes = services.filter((one) => one.server === server).flatMap((one) => one.volumes);
+  const volumes = servicesOn(services, server).flatMap((one) => one.volumes);
   return [...new Set(volumes.map(diskOf))]
     .filter((name) => name !== dataRoot)
     .sort()
@@ -269,7 +270,7 @@ function dataDirectoriesOn(server: string, services: readonly PlannedService[]) 
 
 /** On a cluster, lets the exporter connect to a service. The pod stays the same; its Service and policy change. */
 export function openToExporter(service: PlannedService, quorums: readonly PlannedQuorum[]): PlannedService {
-  const probed = quorumOf(quorums, service)
+  const probed = quorumWith(quorums, service.name)
     ? Object.values(memberPortsOf(service))
     : standalonePorts(service);
   const open = (port: PlannedPort): PlannedPort =>
@@ -285,9 +286,6 @@ const standalonePorts = ({ role, belongsTo, ports }: PlannedService) =>
     belongsTo === undefined ? name === traitsOf(role).health?.port : exposure !== "loopback",
   );
 
-const quorumOf = (quorums: readonly PlannedQuorum[], { name }: PlannedService) =>
-  quorums.find(({ members }) => members.some((member) => member.name === name));
-
 /** Returns the address at which a server reaches its own services, or that of a pod's Service. */
 function addressWithin({ settings, placement }: StackBase, server: string): string {
   const written = placement.usesHostNetwork ? settings.servers?.[server] : undefined;
@@ -301,7 +299,7 @@ function labelsOf({ name, role, server, owner = "" }: PlannedService): ServiceLa
 /** Returns how an exporter probes a service, with the files that it needs. Undefined if it has no port to probe. */
 function probeOf(context: StackBase, { quorums, own }: Monitored, service: PlannedService) {
   const { name, role, server, memberId, ready = [] } = service;
-  const quorum = quorumOf(quorums, service);
+  const quorum = quorumWith(quorums, service.name);
   const onServers = context.placement.usesHostNetwork;
   if (role === registryRole || (!onServers && !quorum && standalonePorts(service).length === 0))
     return undefined;

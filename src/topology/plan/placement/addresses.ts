@@ -1,4 +1,5 @@
 import type { Plan } from "../model/plan.js";
+import { allNamed } from "../services-on.js";
 import { onCluster, podName } from "./kubernetes.js";
 import type { Placement } from "./placement.js";
 import { onServers } from "./servers.js";
@@ -16,9 +17,10 @@ export function addressesOf(
   server: string,
 ): string[] {
   if (!cluster)
-    return servers
-      .filter(({ name }) => name === server)
-      .flatMap(({ address, externalAddress }) => [address, ...(externalAddress ? [externalAddress] : [])]);
+    return allNamed(servers, server).flatMap(({ address, externalAddress }) => [
+      address,
+      ...(externalAddress ? [externalAddress] : []),
+    ]);
   const { target, domain, outside } = cluster;
   return [
     ...onCluster({ ...target, domain }).namesOf(server),

@@ -1,7 +1,7 @@
 import { unionSpareMemoryMiB, type WefeSide, wefeNeeds } from "../../../config/wefe/tiers.js";
 import type { NeedRow, OwnNeeds } from "../../network-type.js";
 import type { Limits, PlannedService } from "../../plan/model/service.js";
-import { servicesOn } from "../../plan/services-on.js";
+import { allNamed, servicesOn } from "../../plan/services-on.js";
 import type { WefePlan, WefeSidePlan } from "./types.js";
 
 /** Docker's data root in the vendor's package (WeFe deployment manual, 2.2; `.archives/docker.daemon.json`). */
@@ -27,7 +27,7 @@ export function wefeNeedsOf(
   const row: NeedRow = { name: sideRowName(sides), count: 1, cpus, memoryMiB, diskMiB };
   const optional = sides.flatMap(({ tier, optional: names }) =>
     names.map((name): NeedRow => {
-      const limits = services.find((service) => service.name === name)?.limits;
+      const limits = allNamed(services, name)[0]?.limits;
       return {
         name: `${tier}/wefe optional ${name}`,
         count: 1,

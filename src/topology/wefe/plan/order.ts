@@ -1,10 +1,11 @@
 import type { Finding } from "../../../config/findings.js";
 import type { PlannedPort, ReadyCheck } from "../../plan/model/service.js";
 import { byName } from "../../plan/names.js";
+import { indexBy } from "../../plan/services-on.js";
 import { keyFinding } from "./package/findings.js";
 import { wefeStages } from "./services.js";
 import { unionClients } from "./settings.js";
-import type { SideService } from "./sides.js";
+import { type SideService, servicesOfSide } from "./sides.js";
 
 /**
  * Returns each service's startup dependencies: those from the catalogue and its compose file, all services of the
@@ -16,9 +17,11 @@ export function orderOf(services: readonly SideService[]): Record<string, readon
   );
 }
 
+const ofKind = indexBy(({ catalogue }: SideService) => catalogue.name);
+
 function startupDependencies(one: SideService, all: readonly SideService[]): Set<string> {
   const { catalogue, vendor, side } = one;
-  const own = all.filter((other) => other.side.name === side.name && other.name !== one.name);
+  const own = servicesOfSide(all, side.name).filter((other) => other.name !== one.name);
   const stage = wefeStages.indexOf(catalogue.stage);
   const earlier = own
     .map((other) => wefeStages.indexOf(other.catalogue.stage))
@@ -26,7 +29,7 @@ function startupDependencies(one: SideService, all: readonly SideService[]): Set
   const last = Math.max(-1, ...earlier);
   const depended = new Set(vendor.dependsOn.map(({ service }) => service));
   const union = unionClients.includes(catalogue.name)
-    ? all.filter(({ catalogue: other, part }) => other.name === "wefe-union-service" && part === "main")
+    ? ofKind(all, "wefe-union-service").filter(({ part }) => part === "main")
     : [];
   return new Set(
     [

@@ -26,8 +26,10 @@ import {
   type DeployedSide,
   deployedSidesOf,
   type SideService,
+  servicesOfSide,
   servicesToDeploy,
   sideServices,
+  sideServicesOn,
   unionName,
 } from "./sides.js";
 import type { WefeChange, WefeContext, WefePlan, WefeSidePlan } from "./types.js";
@@ -69,8 +71,9 @@ function wefePart(context: WefeContext, { fisco }: Networks): NetworkPart {
   const roots = rootOrganizationsOf(sides, found);
   const after = orderOf(found);
   const onChain = new Set(where.chain ? found.filter(looksUpContracts).map(({ name }) => name) : []);
+  const byServer = Map.groupBy(planned, ({ service }) => service.server);
   const placements = servers.flatMap((server) => {
-    const own = planned.filter(({ service }) => service.server === server);
+    const own = byServer.get(server) ?? [];
     const placement = placementOf(vendorPackage.files, server, own);
     return placement ? [hideInPlacement(placement)] : [];
   });
@@ -115,7 +118,7 @@ function wefePart(context: WefeContext, { fisco }: Networks): NetworkPart {
       ...sharedData(found),
       ...servers.flatMap((server) =>
         nestedBindFindings(
-          found.filter(({ side }) => side.server === server).map(({ vendor }) => vendor),
+          sideServicesOn(found, server).map(({ vendor }) => vendor),
           wefe.package,
         ),
       ),
@@ -148,7 +151,7 @@ function sidePlan(
   where: FederationAddresses,
 ): WefeSidePlan {
   const logins = where.loginsOf(side);
-  const own = found.filter((one) => one.side.name === side.name);
+  const own = servicesOfSide(found, side.name);
   return {
     side: side.side,
     name: side.name,

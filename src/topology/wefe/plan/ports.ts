@@ -8,7 +8,7 @@ import { serviceFinding } from "./findings.js";
 import { entriesBelow } from "./package/entries.js";
 import type { PackageFiles, VendorPort } from "./package/types.js";
 import { wefeHostNames } from "./services.js";
-import type { SideService } from "./sides.js";
+import { type SideService, servicesOfSide } from "./sides.js";
 
 const everywhere = "0.0.0.0";
 
@@ -116,8 +116,7 @@ export function bindingFindings(
     ];
   if (catalogue.stage !== "data") return [];
   const alias = aliasOf(one, where);
-  const texts = all
-    .filter((other) => other.side.name === side.name)
+  const texts = servicesOfSide(all, side.name)
     .flatMap((other) => other.vendor.mounts.filter(({ kind }) => kind === "package"))
     .flatMap(({ source }) => entriesBelow(files, source))
     .flatMap(({ path }) => (/\.(properties|conf|ya?ml)$/.test(path) ? (files.text(path) ?? []) : []));

@@ -32,8 +32,9 @@ export function withFiles(
   where: FederationAddresses,
 ): ServiceWithFiles[] {
   const all = plans.map((plan) => ({ plan, configs: configsOf(files, plan.origin, where) }));
+  const byServer = Map.groupBy(all, ({ plan }) => plan.service.server);
   return all.map(({ plan, configs }) => {
-    const beside = all.filter((other) => other.plan.service.server === plan.service.server);
+    const beside = byServer.get(plan.service.server) ?? [];
     const changed = byPath(beside.flatMap((other) => other.configs.texts));
     return attachFiles(files, plan, configs, changed);
   });

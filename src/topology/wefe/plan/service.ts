@@ -18,7 +18,7 @@ import { readyChecks } from "./order.js";
 import type { VendorService } from "./package/types.js";
 import { aliasOf, bindingFindings, portsOf } from "./ports.js";
 import { oldArmImages, type WefeStage, wefeHostNames } from "./services.js";
-import type { SideService } from "./sides.js";
+import { type SideService, sideServicesOn } from "./sides.js";
 import type { WefeChange, WefeContext } from "./types.js";
 
 /** A planned service, with the changes to the vendor's settings and the findings about them. */
@@ -137,7 +137,7 @@ function hostsOf(one: SideService, all: readonly SideService[], where: Federatio
   const hosts: Record<string, string> = {};
   const changes: WefeChange[] = [];
   const findings: Finding[] = [];
-  const aliases = all.flatMap((other) => (other.side.server === side.server && aliasOf(other, where)) || []);
+  const aliases = sideServicesOn(all, side.server).flatMap((other) => aliasOf(other, where) ?? []);
   for (const [name, written] of Object.entries(vendor.hosts)) {
     // A host entry would hide the alias.
     if (aliases.includes(name)) continue;

@@ -2,6 +2,7 @@ import { type CommonTier, commonTier, type Tier } from "../../../config/enums.js
 import type { WefeSettings } from "../../../config/wefe/schema.js";
 import type { WefeSide } from "../../../config/wefe/tiers.js";
 import { sortedEntries } from "../../plan/names.js";
+import { indexBy } from "../../plan/services-on.js";
 import type { VendorService } from "./package/types.js";
 import { type Middleware, type OptionalPart, servicesOf, type WefeService } from "./services.js";
 
@@ -97,3 +98,9 @@ export function matchServices(
     }));
   });
 }
+
+/** Returns the services of the union or of one member. */
+export const servicesOfSide = indexBy(({ side }: SideService) => side.name);
+
+/** Returns the services of the sides on a server. */
+export const sideServicesOn = indexBy(({ side }: SideService) => side.server);

@@ -52,6 +52,7 @@ export const memoryFits: Rule<Plan> = {
   source:
     "Docker: the kernel kills a process at its container's limit, which the vendor's programs do not know",
   check({ services, networks: { wefe } }, at) {
+    const mounted = Map.groupBy(wefe?.memorySettings ?? [], ({ service }) => service);
     return services
       .filter(({ role }) => role.startsWith("wefe-"))
       .flatMap(({ name, env, command, options, limits }) => {
@@ -62,7 +63,7 @@ export const memoryFits: Rule<Plan> = {
             ...found,
             file: "its environment or command",
           })),
-          ...(wefe?.memorySettings ?? []).filter(({ service }) => service === name),
+          ...(mounted.get(name) ?? []),
         ].sort((a, b) => b.memoryMiB - a.memoryMiB);
         if (!largest || largest.memoryMiB < limits.memoryMiB) return [];
         // A quarter more, for what the program needs besides.

@@ -5,6 +5,7 @@ import type { Identity } from "../../../../state/deployment.js";
 import { identityChanges, memberIdentity, type PlannedIdentity } from "../../../changes/identities.js";
 import type { Plan } from "../../../plan/model/plan.js";
 import { nodeName } from "../../../plan/names.js";
+import { allNamed } from "../../../plan/services-on.js";
 import { clustersOf } from "../../plan/ordering/clusters.js";
 import { everyOrganization } from "../../plan/organizations.js";
 import type { PlannedChannel } from "../../plan/types.js";
@@ -17,6 +18,7 @@ const inTwoUpdates = (what: string) =>
 
 /** Returns the organisations and nodes of a Fabric network. */
 export function fabricIdentities(fabric: FabricSettings, plan: Plan): PlannedIdentity[] {
+  const anchors = serversOfAnchors(fabric);
   const organizations = everyOrganization(fabric).flatMap(({ name, mspId, domain, path, nodes }) => [
     {
       id: `organisation ${name}`,
@@ -33,7 +35,7 @@ export function fabricIdentities(fabric: FabricSettings, plan: Plan): PlannedIde
         within: [`organisation ${name}`],
         alternative: inTwoUpdates(node.role),
         ports: { port: "grpc" },
-        ...addressRule(fabric, plan, nodeName(node.name, domain)),
+        ...addressRule(fabric, plan, anchors, nodeName(node.name, domain)),
         reason:
           "the other nodes identify it by its certificate and endpoint, and its server holds its ledger",
       }),
@@ -81,8 +83,19 @@ export function fabricIdentities(fabric: FabricSettings, plan: Plan): PlannedIde
   );
 }
 
+/** The server of each anchor peer, by the peer's name. */
+type ServersOfAnchors = ReadonlyMap<string, string | undefined>;
+
+function serversOfAnchors({ organizations }: FabricSettings): ServersOfAnchors {
+  return new Map(
+    Object.values(organizations).flatMap(({ domain, peers, anchors = Object.keys(peers) }) =>
+      anchors.map((name) => [nodeName(name, domain), peers[name]?.server] as const),
+    ),
+  );
+}
+
 /** Returns whether the address of a node's server may change, and otherwise the supported alternative. */
-function addressRule({ ordering, organizations }: FabricSettings, plan: Plan, node: string) {
+function addressRule({ ordering }: FabricSettings, plan: Plan, anchors: ServersOfAnchors, node: string) {
   const free = { address: "free" } as const;
   const endpoint = plan.networks.fabric?.ordering.endpoints[node];
   if (endpoint && usesBrokers(ordering))
@@ -91,15 +104,12 @@ function addressRule({ ordering, organizations }: FabricSettings, plan: Plan, no
       namedOnly: true,
     } as const;
   if (endpoint) return endpoint.host === node ? free : { insteadOfAddress: addressChangeRemedy };
-  const server = plan.services.find(({ name }) => name === node)?.server;
-  if (plan.servers.some(({ name, hosts }) => name === server && hosts)) return free;
+  const server = allNamed(plan.services, node)[0]?.server;
+  if (allNamed(plan.servers, server ?? "")[0]?.hosts) return free;
   // Without names, the other peers learn a peer's new address only after it has connected to an anchor peer.
-  const anchors = Object.values(organizations).flatMap(
-    ({ domain, peers, anchors: names = Object.keys(peers) }) =>
-      names.filter((name) => peers[name]?.server !== server).map((name) => nodeName(name, domain)),
-  );
+  const isOtherAnchor = (peer: string) => anchors.has(peer) && anchors.get(peer) !== server;
   const isAlone = ({ peers }: PlannedChannel) =>
-    peers.length > 2 && peers.includes(node) && !peers.some((peer) => anchors.includes(peer));
+    peers.length > 2 && !peers.some(isOtherAnchor) && peers.includes(node);
   return plan.networks.fabric?.channels.some(isAlone)
     ? { insteadOfAddress: "first give each of its channels an anchor peer on another server" }
     : free;

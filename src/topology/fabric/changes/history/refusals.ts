@@ -10,6 +10,8 @@ import {
   withSequence,
 } from "../../../../protocols/fabric/definition.js";
 import { compareVersions } from "../../../../protocols/formats/version.js";
+import { allNamed } from "../../../plan/services-on.js";
+import { organizationsIn } from "../../plan/organizations.js";
 import { isShared } from "../../plan/partners.js";
 import type { FabricPlan } from "../../plan/types.js";
 import { isFabric3 } from "../../plan/versions.js";
@@ -51,10 +53,8 @@ export function fabricRefusals(fabric: FabricPlan, status: Records): Finding[] {
 /** Returns the facts that an update would apply to a channel, or to the system channel. */
 export function plannedFacts(fabric: FabricPlan, name: string): ChannelFacts {
   const { consensus, organizations: ordering } = fabric.ordering;
-  const channel = fabric.channels.find((one) => one.name === name);
-  const members = channel?.organizations.flatMap((member) =>
-    fabric.organizations.filter((one) => one.name === member),
-  );
+  const [channel] = allNamed(fabric.channels, name);
+  const members = channel && organizationsIn(fabric, channel);
   return {
     organizations: (members ?? fabric.organizations).map(({ mspId }) => mspId),
     ordering: channel?.invitation && !channel.addOrderers ? [] : ordering.map(({ mspId }) => mspId),

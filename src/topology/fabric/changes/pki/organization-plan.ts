@@ -8,6 +8,7 @@ import type { Status } from "../../../../state/status.js";
 import { caLabel } from "../../../changes/ca-rotation.js";
 import type { PlannedService } from "../../../plan/model/service.js";
 import { addressesOf } from "../../../plan/placement/addresses.js";
+import { allNamed, indexBy } from "../../../plan/services-on.js";
 import type { CertificateNames } from "../../plan/certificate-names.js";
 import { certificateNames } from "../../plan/certificate-names.js";
 import type { PlannedOrganization, PlanWithFabric } from "../../plan/types.js";
@@ -227,13 +228,16 @@ function keyGenerations({ domain }: PlannedOrganization, issuing: PlannedCa, con
 }
 
 /** Returns the certificates of an organisation's orderers and peers, in plan order. */
+const ownedBy = indexBy(({ owner }: PlanWithFabric["services"][number]) => owner ?? []);
+
 function planNodes(
-  { orderers, peers }: PlannedOrganization,
+  { name: owner, orderers, peers }: PlannedOrganization,
   plan: PlanWithFabric,
   generations: KeyGenerations,
 ): OrganizationPkiPlan["nodes"] {
-  return plan.services
-    .filter(({ name }) => orderers.includes(name) || peers.includes(name))
+  const nodes = new Set([...orderers, ...peers]);
+  return ownedBy(plan.services, owner)
+    .filter(({ name }) => nodes.has(name))
     .map(({ name, server }) => ({
       name,
       identity: {
@@ -270,7 +274,7 @@ function planFabricCa(
   plan: PlanWithFabric,
   generations: KeyGenerations,
 ): OrganizationPkiPlan["fabricCa"] {
-  const service = plan.services.find((one) => one.name === fabricCa?.service);
+  const service = fabricCa && allNamed(plan.services, fabricCa.service)[0];
   return (
     service && {
       ca: {

@@ -10,6 +10,7 @@ import {
 } from "../../../../protocols/formats/certificate-summary.js";
 import type { Plan } from "../../../plan/model/plan.js";
 import type { PlannedService } from "../../../plan/model/service.js";
+import { indexBy } from "../../../plan/services-on.js";
 import { type Rule, runRules } from "../../../rules/rule.js";
 import { material, withMspFiles } from "../../plan/material.js";
 import type { FabricPlan, PlannedOrganization, PlanWithFabric } from "../../plan/types.js";
@@ -19,11 +20,12 @@ import { casOf, intermediateCaKept, rotationRules, trustedChains } from "./rotat
 import { signerRules } from "./signer-keys.js";
 import { earlierKeyValid, replacedNodeKeys } from "./unnamed-keys.js";
 
+const withDomain = indexBy(({ domain }: PlannedOrganization) => domain);
+
 /** Returns the organisation whose CA issues an identity's certificates. */
 export function organizationOf(fabric: FabricPlan, identity: string): PlannedOrganization | undefined {
-  return [...fabric.organizations, ...fabric.ordering.organizations].find(
-    ({ domain }) => domain === domainOf(identity),
-  );
+  const domain = domainOf(identity);
+  return withDomain(fabric.organizations, domain)[0] ?? withDomain(fabric.ordering.organizations, domain)[0];
 }
 
 /** Returns the names of an organisation's admin, users and nodes. */

@@ -29,9 +29,12 @@ export function predictFabric(
   const { fabric } = plan.networks;
   const pemOf = (resource: string) => kept.get(resource) ?? unknownCertificate;
   const { organizations } = planPki(plan, status, conditions);
+  const pkiOf = Map.groupBy(organizations, (one) => one.organization.name);
+  const channels = new Map(fabric.channels.map((one) => [one.name, one]));
+  const revoked = revokedByMsp(fabric);
   const bundles = (planned: readonly PlannedOrganization[]) =>
     planned
-      .flatMap(({ name }) => organizations.filter((one) => one.organization.name === name))
+      .flatMap(({ name }) => pkiOf.get(name) ?? [])
       .map((one) => ({ planned: one.organization, bundle: publicBundle(one, pemOf) }));
   const ordering = bundles(fabric.ordering.organizations).map((one) => ({
     ...one,
@@ -44,7 +47,7 @@ export function predictFabric(
   const isNew = orderers.length > 0 && orderers.every((name) => created.has(name));
   const admins = organizationsOf(fabric).map(({ mspId }) => mspId);
   const configure = (name: string): Transaction => {
-    const channel = fabric.channels.find((one) => one.name === name);
+    const channel = channels.get(name);
     const members = bundles(channel ? membersOf(plan, channel) : fabric.organizations).map(
       ({ bundle }) => bundle,
     );
@@ -56,7 +59,7 @@ export function predictFabric(
     );
     const history = channelHistory(status, name);
     const update = history
-      ? previewUpdate(history, desired, channel ? "application" : "system", admins, revokedByMsp(fabric))
+      ? previewUpdate(history, desired, channel ? "application" : "system", admins, revoked)
       : { lines: isNew ? [] : [firstUpdateText(desired)], signers: [] };
     return { subject: `channel ${name}`, ...update };
   };

@@ -9,7 +9,9 @@ import {
 import type { StoredAction } from "../../../../state/actions.js";
 import type { Status } from "../../../../state/status.js";
 import type { Transaction } from "../../../network-type.js";
+import { allNamed, indexBy } from "../../../plan/services-on.js";
 import { endpointText } from "../../plan/endpoints.js";
+import { organizationsIn } from "../../plan/organizations.js";
 import { isShared } from "../../plan/partners.js";
 import type {
   Endpoint,
@@ -51,8 +53,10 @@ export const firstUpdateText = ({ invited }: Genesis) =>
     : "created, or reset to the values in the stack file, including any that were changed manually";
 
 /** Returns the stack's organisations in a channel. */
-export const membersOf = ({ networks: { fabric } }: PlanWithFabric, { organizations }: PlannedChannel) =>
-  organizations.flatMap((name) => fabric.organizations.filter((one) => one.name === name));
+export const membersOf = ({ networks: { fabric } }: PlanWithFabric, channel: PlannedChannel) =>
+  organizationsIn(fabric, channel);
+
+const occurrences = indexBy((name: string) => name);
 
 /** Returns the organisation's anchor peers that join the channel. */
 export function anchorsOf(
@@ -60,14 +64,16 @@ export function anchorsOf(
   channel: PlannedChannel,
   { anchors, peers }: PlannedOrganization,
 ) {
-  const joining = plan.services
-    .filter(({ name }) => peers.includes(name) && channel.peers.includes(name))
+  const joining = peers
+    .filter((name) => occurrences(channel.peers, name).length > 0)
+    .flatMap((name) => allNamed(plan.services, name))
     .flatMap(
       ({ name, ports }) =>
         plan.networks.fabric.external?.[name] ??
         ports.filter((one) => one.name === "grpc").map(({ address, port }) => ({ host: address, port })),
     );
-  return anchors.filter(({ host, port }) => joining.some((peer) => peer.host === host && peer.port === port));
+  const endpoints = new Set(joining.map(endpointText));
+  return anchors.filter((anchor) => endpoints.has(endpointText(anchor)));
 }
 
 const addressList = (anchors: readonly Endpoint[]) => anchors.map(endpointText).join(", ");

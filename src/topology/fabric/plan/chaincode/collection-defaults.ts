@@ -10,6 +10,7 @@ import {
   normalCollection,
 } from "../../../../protocols/fabric/definition.js";
 import { sortedEntries } from "../../../plan/names.js";
+import { indexBy } from "../../../plan/services-on.js";
 import { chaincodeSubject } from "../../changes/history/records.js";
 import { hasOtherOwners } from "../../rules/stack.js";
 import type { FabricContext } from "../context.js";
@@ -47,6 +48,8 @@ export function isReadByOthers(
   return collectionsFile !== undefined || (channel !== undefined && hasOtherOwners(fabric, channel));
 }
 
+const definitionsOf = indexBy(({ channel, name }: PlannedChaincode) => chaincodeSubject(channel, name));
+
 /**
  * Returns a chaincode's collections with their defaults. A deployed collection keeps its access, and the rule
  * `collection-unstated` demands the values that a reader of the stack file would not expect.
@@ -57,8 +60,8 @@ export function planCollections(
   settings: ChaincodeSettings,
 ): CollectionSettings[] {
   const committed = definitions?.committed.get(chaincodeSubject(channel, name));
-  const last = definitions?.planned.find(
-    (one) => one.channel === channel && one.name === name && Boolean(one.isNext) === Boolean(isNext),
+  const last = definitionsOf(definitions?.planned ?? [], chaincodeSubject(channel, name)).find(
+    (one) => Boolean(one.isNext) === Boolean(isNext),
   );
   const versions = [committed ? collectionsIn(committed) : [], last?.collections.map(normalCollection) ?? []];
   const known = (definitions?.isRepair ? versions.toReversed() : versions).flat();

@@ -3,11 +3,15 @@
 import { withSequence } from "../../../../protocols/fabric/definition.js";
 import type { Status } from "../../../../state/status.js";
 import { outagesOfStopping } from "../../../health/availability/evaluate.js";
-import type { Channel } from "../../../plan/model/channel.js";
+import type { Channel, Requirement } from "../../../plan/model/channel.js";
 import type { PlannedService } from "../../../plan/model/service.js";
+import { byName } from "../../../plan/names.js";
+import { allNamed, indexBy } from "../../../plan/services-on.js";
 import { chaincodeSubject } from "../../changes/history/records.js";
 import { deployedFabric } from "../../state/status.js";
 import type { PlannedChaincode } from "../types.js";
+
+const requirementsOf = indexBy(({ contract }: Requirement) => contract?.name ?? []);
 
 /** Returns an organisation without whose endorsements applications can still use the chaincode. It switches first. */
 export function spareOrganization(
@@ -15,11 +19,19 @@ export function spareOrganization(
   channels: readonly Channel[],
   services: readonly PlannedService[],
 ): string | undefined {
-  const servers = services.filter(({ name }) => chaincode.services.includes(name));
-  return servers.find(({ owner }) => {
-    const stopping = servers.filter((one) => one.owner === owner).map(({ name }) => name);
-    return outagesOfStopping(channels, stopping).length === 0;
-  })?.owner;
+  const servers = chaincode.services.flatMap((name) => allNamed(services, name));
+  const affected = allNamed(channels, chaincode.channel).map((channel) => ({
+    ...channel,
+    requirements: requirementsOf(channel.requirements, chaincode.name),
+  }));
+  const byOwner = Map.groupBy(
+    servers.toSorted((a, b) => byName(a.name, b.name)),
+    ({ owner }) => owner,
+  );
+  return [...byOwner].find(([, stopping]) => {
+    const names = stopping.map(({ name }) => name);
+    return outagesOfStopping(affected, names).length === 0;
+  })?.[0];
 }
 
 /** Describes the outage that a faulty new build would cause, unless an organisation can try it without one. */
