@@ -78,13 +78,14 @@ export function commitChaincode(
   });
   const released = release(planned, members, deployment);
   const approvals = members.map((member) => {
-    const { port, build, imageIds } = planned;
+    const { port, derivedPort, build, imageIds } = planned;
     const peer = fabricNode(defined(member.peers[0], `a peer of ${member.organization.name} in ${channel}`));
     const spec = {
       chaincode: writtenDefinition(planned),
       packageId,
       peer,
       port,
+      ...(derivedPort !== undefined && { derivedPort }),
       build,
       imageIds,
       shared: shared?.role,

@@ -330,7 +330,7 @@ const definition = z.strictObject({
   }),
   port: port.max(65_534).optional().meta({
     description:
-      "Loopback port of the chaincode on each peer's server. Each time `sequence` is incremented, the chaincode switches between this port and this port + 1. Default: a separate port for each version, image and environment.",
+      "Loopback port of the chaincode on each peer's server. Each time `sequence` is incremented, the chaincode switches between this port and this port + 1. Default: a free port from 21000 to 29999 for each version, image and environment, which a deployed build keeps.",
   }),
 });
 

@@ -118,11 +118,13 @@ export class FabricRecords {
     const subject = chaincodeSubject(planned.channel, planned.name);
     return this.#chaincodes.write(subject, [committed], async ({ applied, approved } = {}) => {
       if ((await withoutDependency(committed.result))?.waiting) return { applied, approved };
-      const { port, build, packageId } = { ...planned, ...(approval && (await specOf(approval))) };
+      const sent = approval && (await specOf(approval));
+      const { port, build, packageId } = { ...planned, ...sent };
+      const { derivedPort } = sent ?? planned;
       const spec = await specOf(committed);
       return {
         applied: desiredDefinition(spec?.chaincode ?? withSequence(planned, applied)),
-        approved: { port, build, packageId },
+        approved: { port, ...(derivedPort !== undefined && { derivedPort }), build, packageId },
       };
     });
   }

@@ -33,6 +33,11 @@ export class PortPlan {
     return this.claim(server, port);
   }
 
+  /** Returns the ports that are taken on any server so far. */
+  all(): number[] {
+    return [...this.#taken.values()].flatMap((ports) => [...ports]);
+  }
+
   #of(server: string): Set<number> {
     return this.#taken.getOrInsert(server, new Set());
   }

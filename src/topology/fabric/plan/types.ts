@@ -152,6 +152,8 @@ export interface PlannedChaincode extends WrittenDefinition {
   readonly check?: { readonly function: string; readonly args: readonly string[] };
   /** Port of its servers, each on a loopback address of its peer. */
   readonly port: number;
+  /** The port that its build derives. Set only if that was taken. */
+  readonly derivedPort?: number;
   /** Digest of its image, version and environment. */
   readonly build: string;
   /** The short ID of the chaincode's image, by image name. Empty if the build is not identified by an image ID. */

@@ -181,6 +181,7 @@ export interface ApproveSpec {
   readonly peer: FabricNode;
   /** The port, build and images of the approved package, which the next plan reads. */
   readonly port: number;
+  readonly derivedPort?: number;
   readonly build: string;
   readonly imageIds: Readonly<Record<string, string>>;
   /** Changes with each installation of the package. */

@@ -5,6 +5,7 @@ import { isRepairing } from "../../../../state/in-progress.js";
 import type { Status } from "../../../../state/status.js";
 import type { Packages } from "../../../plan/context.js";
 import { appliedPlan, workloadName } from "../../../plan/model/plan.js";
+import { deployedChaincodePorts } from "../../plan/chaincode/port-allocation.js";
 import { awaitedFile } from "../../plan/peer-start.js";
 import { gatewayLimitVariable } from "../../plan/tuning.js";
 import { deployedFabric } from "../../state/status.js";
@@ -17,6 +18,7 @@ export function deployedValues(status: Status): Packages {
   return {
     deployedVariables: isRepair ? deployedVariables(status) : undefined,
     withoutAwaited: isRepair ? peersWithoutAwaited(status) : [],
+    chaincodePorts: deployedChaincodePorts(status),
     messagingTls: deployedMessagingTls(status),
     definitions: {
       committed: new Map(records.map(([subject, { applied }]) => [subject, applied])),

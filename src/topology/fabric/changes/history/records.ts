@@ -78,7 +78,9 @@ export const chaincodeRecord = {
   schema: z.strictObject({
     applied: z.object({ sequence: z.int(), content: z.string() }).optional(),
     /** The build that the stack's organisations approved with it. */
-    approved: z.object({ port: z.int(), build: z.string(), packageId: z.string() }).optional(),
+    approved: z
+      .object({ port: z.int(), derivedPort: z.int().optional(), build: z.string(), packageId: z.string() })
+      .optional(),
     removed,
   }),
 };

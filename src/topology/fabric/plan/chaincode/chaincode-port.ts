@@ -1,40 +1,26 @@
-import type { ChaincodeSettings } from "../../../../config/fabric/schema.js";
 import type { Finding } from "../../../../config/findings.js";
-import { sha256 } from "../../../../protocols/formats/sha256.js";
 import { restoreIn } from "../../../../state/in-progress.js";
 import type { Status } from "../../../../state/status.js";
+import { indexBy } from "../../../plan/services-on.js";
 import type { UpdateRule } from "../../../rules/rule.js";
 import { chaincodeSubject } from "../../changes/history/records.js";
-import { deployedFabric } from "../../state/status.js";
+import { type DeployedFabric, deployedFabric } from "../../state/status.js";
 import type { PlannedChaincode } from "../types.js";
-
-/** 21000 to 29999: rarely used by services, and below Linux's ephemeral port range, which starts at 32768. */
-const range = { first: 21_000, count: 9_000 };
-
-/**
- * Returns the port of a chaincode's servers. A new build gets a new port, and therefore new containers and a new
- * package. The new build runs alongside the current one until the new definition is committed.
- *
- * - If `port` is set, odd sequence numbers use that port, and even sequence numbers use `port` + 1.
- * - Otherwise the port derives from the build. A policy-only change keeps the port and the containers.
- *
- * @param runs every value that affects the containers or the package
- */
-export function chaincodePort({ port, sequence = 1 }: ChaincodeSettings, runs: object): number {
-  if (port !== undefined) return sequence % 2 === 1 ? port : port + 1;
-  return range.first + (Number.parseInt(sha256(JSON.stringify(runs)).slice(0, 8), 16) % range.count);
-}
 
 /** Returns the image IDs of the approved builds, by image name. */
 export function approvedBuilds(status: Status): Record<string, string> {
   return Object.assign({}, ...deployedFabric(status).approvals.map(({ spec }) => spec.imageIds));
 }
 
+const approvalsOf = indexBy(({ spec }: DeployedFabric["approvals"][number]) =>
+  chaincodeSubject(spec.channel, spec.chaincode.name),
+);
+
 /** Returns the stored approvals of a chaincode's other builds. */
 function otherBuilds({ channel, name, build }: PlannedChaincode, status: Status) {
-  const approvals = deployedFabric(status)
-    .approvals.map(({ spec }) => spec)
-    .filter((spec) => spec.channel === channel && spec.chaincode.name === name);
+  const approvals = approvalsOf(deployedFabric(status).approvals, chaincodeSubject(channel, name)).map(
+    ({ spec }) => spec,
+  );
   // The `recover server` of 0.2.0 removed the approvals while the other servers still ran the build. Nothing runs during a restore.
   const record = deployedFabric(status).chaincodes.get(chaincodeSubject(channel, name));
   const recorded = record?.approved && !record.removed && !restoreIn(status) ? [record.approved] : [];
@@ -53,7 +39,7 @@ export function replacedInPlace(chaincodes: readonly PlannedChaincode[], status:
         "the new image, version or env would replace the running chaincode containers before the new build has started",
       found: String(port),
       allowed: "a port that the running chaincode version does not use",
-      remedy: "if `port` is set, remove it or raise `sequence` by one; otherwise set `port` to a free port",
+      remedy: "remove `port`, or raise `sequence` by one",
     }));
 }
 

@@ -5,12 +5,12 @@ import type { PlannedBridge } from "../../../plan/model/server.js";
 import type { Limits, PlannedService } from "../../../plan/model/service.js";
 import { byName, defaultMspId, sortedEntries } from "../../../plan/names.js";
 import type { FabricContext } from "../context.js";
-import type { PeerMember } from "../peer.js";
+import { type PeerMember, peersOf } from "../peer.js";
 import type { PeerOnServer, PlannedChaincode, PlannedChannel } from "../types.js";
 import { chaincodeImage, minimumMemoryMiB, type NamedChaincode, recipeTypeOf } from "./chaincode-build.js";
-import { chaincodePort } from "./chaincode-port.js";
 import { planCollections } from "./collection-defaults.js";
 import { chaincodeHostPlaceholder, chaincodePackage } from "./package.js";
+import { ChaincodePorts } from "./port-allocation.js";
 
 /** Returns the sizes that select a build's port. Changing their form would move every chaincode to a new port. */
 function sizesOfBuild(context: FabricContext, { memory }: ChaincodeSettings): Limits {
@@ -20,6 +20,7 @@ function sizesOfBuild(context: FabricContext, { memory }: ChaincodeSettings): Li
 
 function planChaincode(
   context: FabricContext,
+  ports: ChaincodePorts,
   { peers, ...named }: NamedChaincode & { readonly peers: readonly PeerOnServer[] },
   settings: ChaincodeSettings,
 ): PlannedChaincode {
@@ -35,7 +36,8 @@ function planChaincode(
     imageId: context.packages.imageIds?.[image] || undefined,
     env: sortedEntries(settings.env ?? {}),
   };
-  const port = chaincodePort(settings, {
+  const digest = sha256(JSON.stringify(build)).slice(0, 16);
+  const { port, derivedPort } = ports.allocate({ channel, name, build: digest }, settings, {
     ...build,
     limits: sizesOfBuild(context, settings),
     ...(Object.keys(indexes).length > 0 ? { indexes: sortedEntries(indexes) } : {}),
@@ -62,7 +64,8 @@ function planChaincode(
     ...(settings.check ? { check: settings.check } : {}),
     collections: planCollections(context, named, settings),
     port,
-    build: sha256(JSON.stringify(build)).slice(0, 16),
+    ...(derivedPort !== undefined && { derivedPort }),
+    build: digest,
     imageIds: { [image]: build.imageId ?? "" },
     packageId: chaincodePackage(content).id,
     package: content,
@@ -84,11 +87,16 @@ function serviceName(
 
 /** Plans the channels and their chaincodes, sorted by name. */
 export function planChannels(context: FabricContext, peers: readonly PeerOnServer[]): PlannedChannel[] {
+  const ports = new ChaincodePorts(context);
+  const invitations = new Map(Object.entries(context.packages.invitations ?? {}));
   return sortedEntries(context.fabric.channels).map(([channel, settings]) => {
-    const joining = peers.filter((peer) => joins(peer, settings));
+    const joining = [...new Set(settings.organizations)]
+      .sort(byName)
+      .flatMap((name) => peersOf(peers, name))
+      .filter(({ organization, shortName }) => settings.peers[organization]?.includes(shortName) ?? true);
     const isPartner = (name: string) => Object.hasOwn(context.fabric.partners, name);
     const partners = settings.organizations.filter(isPartner).sort();
-    const invitation = new Map(Object.entries(context.packages.invitations ?? {})).get(channel);
+    const invitation = invitations.get(channel);
     return {
       name: channel,
       organizations: settings.organizations.filter((name) => !isPartner(name)).sort(),
@@ -98,21 +106,19 @@ export function planChannels(context: FabricContext, peers: readonly PeerOnServe
       peers: joining.map(({ name }) => name),
       ...agreementIn(settings),
       chaincodes: sortedEntries(settings.chaincodes).flatMap(([name, chaincode]) => {
-        const current = planChaincode(context, { channel, name, peers: joining }, chaincode);
+        const current = planChaincode(context, ports, { channel, name, peers: joining }, chaincode);
         if (!chaincode.next) return [current];
-        const next = planChaincode(context, { channel, name, isNext: true, peers: joining }, chaincode.next);
+        const next = planChaincode(
+          context,
+          ports,
+          { channel, name, isNext: true, peers: joining },
+          chaincode.next,
+        );
         // A definition with the same build uses the same servers.
         return [current, next.packageId === current.packageId ? { ...next, services: [] } : next];
       }),
     };
   });
-}
-
-function joins(
-  { organization, shortName }: PeerOnServer,
-  { organizations, peers }: ChannelSettings,
-): boolean {
-  return organizations.includes(organization) && (peers[organization]?.includes(shortName) ?? true);
 }
 
 function agreementIn({ policies, acls }: ChannelSettings): Pick<PlannedChannel, "agreement"> {
@@ -173,13 +179,14 @@ export function planChaincodeServices(
   peers: readonly PeerMember[],
 ): PlannedService[] {
   const limits = limitsOf(context, "chaincode");
+  const peerNamed = new Map(peers.map((peer) => [peer.name, peer]));
   return channels.flatMap((channel) =>
     channel.chaincodes.flatMap((chaincode) => {
       const written = context.fabric.channels[channel.name]?.chaincodes[chaincode.name];
       const settings = chaincode.isNext ? written?.next : written;
       if (!settings) throw new Error(`chaincode ${chaincode.name} is not in the settings of ${channel.name}`);
-      return peers
-        .filter((peer) => chaincode.services.includes(serviceName(chaincode, settings, peer)))
+      return (chaincode.services.length > 0 ? channel.peers : [])
+        .flatMap((name) => peerNamed.get(name) ?? [])
         .map((peer): PlannedService => {
           const name = serviceName(chaincode, settings, peer);
           const { port, packageId } = chaincode;
