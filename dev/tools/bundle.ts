@@ -8,6 +8,8 @@ export const nodeBundle = {
   target: "node26",
   // Optional native parts of ssh2, which works without them.
   external: ["cpu-features", "*.node"],
+  // Its main file is a UMD module, whose imports esbuild cannot follow.
+  alias: { "jsonc-parser": "jsonc-parser/lib/esm/main.js" },
   // Bundled CommonJS modules expect these variables.
   banner: {
     js: `import { createRequire as consortiumCreateRequire } from "node:module";

@@ -1,9 +1,10 @@
 import { X509Certificate } from "node:crypto";
-import { readFile } from "node:fs/promises";
 import { resolve } from "node:path";
-import type { Finding } from "../config/findings.js";
+import { type Finding, fileFinding } from "../config/findings.js";
 import type { ImageSettings, StackSettings } from "../config/schema.js";
+import { FileError } from "../files/file-error.js";
 import type { Packages } from "../topology/plan/context.js";
+import { readPemFile } from "./pem-file.js";
 
 /** The certificates reach an action in an environment variable, which Linux limits to 128 KiB. */
 const maxBytes = 64 * 1024;
@@ -14,44 +15,42 @@ interface ReadCa<Key extends keyof Packages> {
 }
 
 /** Reads `images.mirrorCaFile`. */
-export async function readMirrorCa(
-  { mirror, mirrorCaFile }: ImageSettings,
-  directory: string,
-): Promise<ReadCa<"mirrorCa">> {
+export function readMirrorCa({ mirror, mirrorCaFile }: ImageSettings, directory: string): ReadCa<"mirrorCa"> {
   if (mirror === undefined || mirrorCaFile === undefined) return { packages: {}, findings: [] };
   const setting = { path: "images.mirrorCaFile", rule: "mirror-ca", holder: "mirror" };
-  const { pem, findings } = await readCaFile(mirrorCaFile, directory, setting);
+  const { pem, findings } = readCaFile(mirrorCaFile, directory, setting);
   return { packages: pem ? { mirrorCa: { address: mirror.replace(/\/.*/, ""), pem } } : {}, findings };
 }
 
 /** Reads `monitoring.caFile`. */
-export async function readReceiverCa(
+export function readReceiverCa(
   { monitoring }: Pick<StackSettings, "monitoring">,
   directory: string,
-): Promise<ReadCa<"receiverCa">> {
+): ReadCa<"receiverCa"> {
   if (monitoring?.caFile === undefined) return { packages: {}, findings: [] };
   const setting = { path: "monitoring.caFile", rule: "monitoring-settings", holder: "receiver" };
-  const { pem, findings } = await readCaFile(monitoring.caFile, directory, setting);
+  const { pem, findings } = readCaFile(monitoring.caFile, directory, setting);
   return { packages: pem ? { receiverCa: pem } : {}, findings };
 }
 
 /** Only the certificates are kept, because the content is sent to servers. */
-async function readCaFile(
+function readCaFile(
   file: string,
   directory: string,
   { holder, ...setting }: Readonly<Record<"path" | "rule" | "holder", string>>,
 ) {
-  const text = await readFile(resolve(directory, file), "utf8").catch(() => undefined);
-  const pem = certificatesIn(text ?? "");
+  const text = readPemFile(resolve(directory, file), "x509");
+  if (text instanceof FileError)
+    return { findings: [{ ...fileFinding(setting.path, text), ...setting, found: file }] };
+  const pem = certificatesIn(text);
   if (pem !== "" && pem.length <= maxBytes) return { pem, findings: [] };
   const finding: Finding = {
     ...setting,
     severity: "error",
-    message: text === undefined ? "the file cannot be read" : "the file contains no valid PEM certificate",
+    message: "the file contains no valid PEM certificate",
     found: file,
     allowed: `a PEM file with the certificate of the CA that signed the ${holder}'s certificate`,
-    remedy:
-      "correct the path, which is relative to the project directory; convert a DER file with openssl x509 -inform DER",
+    remedy: "name the CA's certificate, and check that the file is complete",
   };
   const tooLarge = {
     message: `the file has more than ${maxBytes / 1024} KiB of certificates`,

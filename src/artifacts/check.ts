@@ -25,8 +25,8 @@ export async function checkWithPackages(
     : [];
   const found = [
     ...read,
-    settings && (await readMirrorCa(settings.images, directory)),
-    settings && (await readReceiverCa(settings, directory)),
+    settings && readMirrorCa(settings.images, directory),
+    settings && readReceiverCa(settings, directory),
   ].filter((one) => one !== undefined);
   const packages: Packages = Object.assign(
     { imageIds: {}, ...deployed },

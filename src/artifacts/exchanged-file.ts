@@ -1,21 +1,20 @@
-import { mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, renameSync, statSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
+import { decodeText } from "../files/decode.js";
+import { readBytes } from "../files/read.js";
 import { InvalidFileError, maxExchangedBytes, requirePublic } from "../protocols/exchange.js";
 
-/** Reads a file that another owner sent. @throws InvalidFileError if it is unreadable, too large or has a private key */
+/** Reads a file that another owner sent. @throws FileError if it is unreadable, too large or has a private key */
 export function readExchangedFile(path: string): Buffer {
-  let bytes: Buffer | undefined;
-  try {
-    const entry = statSync(path);
-    if (entry.isFile() && entry.size <= maxExchangedBytes) bytes = readFileSync(path);
-  } catch {
-    throw new InvalidFileError("the file cannot be read");
-  }
-  if (!bytes)
-    throw new InvalidFileError(`not a regular file of at most ${maxExchangedBytes / 1024 ** 2} MiB`);
+  // A received archive may hold a pipe, which would block.
+  if (existsSync(path) && !statSync(path).isFile()) throw new InvalidFileError("it is not a regular file");
+  const bytes = readBytes(path, maxExchangedBytes);
   requirePublic(bytes.toString("latin1"));
   return bytes;
 }
+
+/** Like {@link readExchangedFile}, for a text file. */
+export const readExchangedText = (path: string): string => decodeText(readExchangedFile(path));
 
 /** Writes a file atomically, and creates its directory. */
 export function writePublicFile(path: string, content: string | Uint8Array): void {

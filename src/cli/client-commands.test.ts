@@ -188,6 +188,7 @@ test.each([
     line: 'chaincode invoke mycc f --transient {"a":1}',
     message: "--transient: the file cannot be read",
   },
+  { stack: "fabric", line: "chaincode invoke mycc f a M\ufffdller", message: "argument 2 is not UTF-8" },
   { stack: "both", line: "sdk Org1", message: "select one with --network: fabric, fisco" },
   { stack: "fabric", line: "sdk Org1", message: "select one with --user: App, Shop" },
   { stack: "fabric", line: "chaincode invoke mycc f", message: "select one with --org: Org1, Org5" },

@@ -1,3 +1,4 @@
+import type { FileError } from "../files/file-error.js";
 import { sanitize } from "../runtime/sanitize.js";
 import { closest } from "./errors/closest.js";
 import { byName } from "./order.js";
@@ -34,6 +35,18 @@ export interface RuleDescription {
   readonly invalidates?: true;
   /** Set on a warning about an image reference that is an error unless the stack runs that image already. */
   readonly refusesNewImage?: true;
+}
+
+/** Returns the finding for a file that cannot be used. @param path the file's name, or the setting that names it */
+export function fileFinding(path: string, { message, remedy, reason }: FileError): Finding {
+  return {
+    path,
+    rule: reason === "too-large" ? reason : "file",
+    severity: "error",
+    message,
+    remedy:
+      reason === "missing" ? `${remedy}. A setting's path is relative to the project directory` : remedy,
+  };
 }
 
 /** A path in the configuration as keys and indices. */

@@ -54,7 +54,7 @@ export function readImageLock(
   const [problem] = content.ok ? [] : content.findings;
   if (parsed.success || (!content.ok && content.isMissing)) return { lock, findings: [] };
   const invalid: Finding = {
-    path: file,
+    path: problem?.path ?? file,
     rule: "image-lock",
     severity: "error",
     message: "the lock file is invalid",

@@ -5,7 +5,7 @@ import { countFindings, type Finding, hasErrors, type Path, renderFindings } fro
 import { type ImageLock, readImageLock } from "./image-lock.js";
 import { readNetworkFiles } from "./networks.js";
 import { parseAll } from "./parse.js";
-import { projectFiles, type SettingFile } from "./project-files.js";
+import type { SettingFile } from "./project-files.js";
 import { type ServerSettings, type StackSettings, stackSchema } from "./schema.js";
 import { readServers } from "./servers.js";
 import { formatStackName, stackNameFindings } from "./stack-name.js";
@@ -74,7 +74,7 @@ export function loadStack(
   const excused = own.assumed.some(([key, ...below]) => below.length === 0 && sources.includes(String(key)));
   const serverFindings = servers.findings.filter(({ rule }) => !(excused && rule === "servers-missing"));
   const { lock, findings: ofLock } = readImageLock(own.value?.images.lock, where);
-  const files = own.value ? readNetworkFiles(own.value, projectFiles(where.directory)) : [];
+  const files = own.value ? readNetworkFiles(own.value, where.directory) : [];
   const unread = unreadFiles({ files });
   return {
     stack: where.stack,

@@ -6,7 +6,7 @@ import { fabricUnsupported } from "./fabric/unsupported.js";
 import { fisco } from "./fisco/schema.js";
 import { fiscoTiers } from "./fisco/tiers.js";
 import { fiscoUnsupported } from "./fisco/unsupported.js";
-import type { ProjectFiles, SettingFile } from "./project-files.js";
+import type { SettingFile } from "./project-files.js";
 import type { TierRows } from "./tier-rows.js";
 import { wefe } from "./wefe/schema.js";
 import { wefeUnsupported } from "./wefe/unsupported.js";
@@ -38,7 +38,7 @@ export const unsupportedFeatures: readonly UnsupportedFeature[] = [
 /** Completes newly parsed settings in place, with the content of the files that they refer to. */
 export function readNetworkFiles(
   settings: { readonly fabric?: FabricSettings | undefined },
-  files: ProjectFiles,
+  directory: string,
 ): SettingFile[] {
-  return settings.fabric ? readChaincodeFiles(settings.fabric, files) : [];
+  return settings.fabric ? readChaincodeFiles(settings.fabric, directory) : [];
 }

@@ -1,3 +1,5 @@
+import { FileError, tryFile } from "../files/file-error.js";
+
 /** Exit statuses: 0 success, 1 negative result (findings, not ready, refused), 2 the command could not run. */
 export type ExitStatus = 0 | 1 | 2;
 
@@ -24,4 +26,11 @@ export class StateLockedError extends UsageError {
   constructor() {
     super("an update is running or was killed. Wait for it, or run npx consortium recover update");
   }
+}
+
+/** Runs `read`, and names the file if it cannot be used. @throws UsageError */
+export function fromFile<T>(path: string, read: () => T): T {
+  const result = tryFile(read);
+  if (!(result instanceof FileError)) return result;
+  throw new UsageError(`${path}: ${result.message}; nothing was changed. ${result.advice}`);
 }

@@ -3,6 +3,8 @@
 import { type KeyLike, sign, verify } from "node:crypto";
 import { z } from "zod";
 import { networkAddress } from "../config/server-schema.js";
+import { FileError } from "../files/file-error.js";
+import { parseJson } from "../files/json.js";
 import { sha256 } from "./formats/sha256.js";
 import type { Unsigned } from "./formats/unsigned.js";
 
@@ -31,7 +33,11 @@ export type Sealed<Content> = z.output<typeof header> & Content;
 export const hostAliases = z.record(networkAddress, z.ipv4());
 
 /** An exchanged file that must not be used. The message is the reason, without a full stop. */
-export class InvalidFileError extends Error {}
+export class InvalidFileError extends FileError {
+  constructor(message: string) {
+    super(message, "ask its sender for a new file");
+  }
+}
 
 /** Returns a file with this content, which expires after {@link validDays}. @param kind e.g. `fabric-bundle` */
 export function seal<Content extends object>(
@@ -67,7 +73,7 @@ export function unsignedFile<Content extends object>(
 /** Checks whether a file is signed by this public key or PEM certificate. */
 export function isSealedBy(text: string, key: KeyLike): boolean {
   try {
-    const { fingerprint: _, signature, ...fields } = JSON.parse(text.replace(/^\uFEFF/, ""));
+    const { fingerprint: _, signature, ...fields } = Object(parseJson(text));
     return verify("sha256", Buffer.from(JSON.stringify(fields)), key, Buffer.from(signature, "base64"));
   } catch {
     return false;
@@ -89,16 +95,11 @@ export function kindOf(text: string): string | undefined {
 
 /**
  * Parses a file. It does not check the expiry, because a stack keeps the file after the admission.
- * @throws InvalidFileError
+ * @throws FileError
  */
 export function unseal<Shape extends z.ZodRawShape>(kind: string, content: Shape, text: string) {
   requirePublic(text);
-  let parsed: Record<string, unknown>;
-  try {
-    parsed = Object(JSON.parse(text.replace(/^\uFEFF/, "")));
-  } catch {
-    throw new InvalidFileError("the file is truncated or is not JSON");
-  }
+  const parsed: Record<string, unknown> = Object(parseJson(text));
   const { fingerprint, ...fields } = parsed;
   if (fields.kind !== kind || fields.format !== 1)
     throw new InvalidFileError(`the file is not a ${kind} of format 1`);

@@ -13,6 +13,7 @@ const crossing = (from: (path: string) => boolean, to: (path: string) => boolean
   arrows.filter((arrow) => from(arrow.from) && to(arrow.to)).map((arrow) => `${arrow.from} → ${arrow.to}`);
 
 const product = under(
+  "files",
   "config",
   "state",
   "protocols",
@@ -47,13 +48,17 @@ describe("the layers", () => {
   test("planning imports no Pulumi, file system or network module", () => {
     const effects = (path: string) =>
       path.startsWith("@pulumi/") ||
+      path === "src/files/read.ts" ||
       /^node:(fs|stream|http|https|http2|tls|dgram|dns|child_process|worker_threads|os|readline)(\/|$)/.test(
         path,
       );
     // Exception: the config layer reads the stack file and the files that it refers to.
-    const stackFile = ["stack-file", "yaml/yaml-file", "project-files", "pulumi/project"].map(
-      (file) => `src/config/${file}.ts → node:fs`,
-    );
+    const stackFile = [
+      ...["stack-file", "project-files", "pulumi/project"].map((file) => `${file}.ts → node:fs`),
+      ...["yaml/yaml-file", "pulumi/file", "pulumi/project", "fabric/chaincode-files"].map(
+        (file) => `${file}.ts → src/files/read.ts`,
+      ),
+    ].map((arrow) => `src/config/${arrow}`);
     expect(crossing(planned, effects).filter((arrow) => !stackFile.includes(arrow))).toEqual([]);
   });
 
@@ -79,6 +84,10 @@ describe("the layers", () => {
         under("topology", "artifacts", "actions", "program", "components", "operations", "cli"),
       ),
     ).toEqual([]);
+  });
+
+  test("the file readers import no other layer", () => {
+    expect(crossing(under("files"), (path) => product(path) && !under("files")(path))).toEqual([]);
   });
 
   test("wire formats import only the configuration's types and the runtime's helpers", () => {

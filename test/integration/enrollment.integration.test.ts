@@ -73,7 +73,7 @@ test("a copy has the attributes and the user's key, keeps the subject and validi
 });
 
 test.each([
-  { files: ["none.csr"], message: "the file cannot be read" },
+  { files: ["none.csr"], message: "the file cannot be read (no such file or directory)" },
   { files: ["own.key"], message: "the file holds a private key, which must stay with the user" },
   { files: ["rsa.csr"], message: "the key is not a P-256 key" },
   { files: ["forged.csr"], message: "the request's signature is invalid" },

@@ -81,7 +81,7 @@ async function deploy(webhook: { status: number }, own: { caFile?: string }) {
     ...referenceStack(),
     monitoring: { server: "p1", alertmanagerConfig, ...own },
   });
-  const plan = planNetwork(settings, { stack: "dev", ...(await readReceiverCa(settings, folder)) });
+  const plan = planNetwork(settings, { stack: "dev", ...readReceiverCa(settings, folder) });
   const service = alertmanagerIn(plan.services);
   assert(service);
 

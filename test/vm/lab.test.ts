@@ -39,7 +39,7 @@ beforeAll(async () => {
     entryPoints: [checkoutPath("dev/lab/main.ts")],
     outfile: labProgram,
     // esbuild cannot be bundled, and `up` does not call it.
-    alias: { esbuild: "data:text/javascript,export const build = undefined" },
+    alias: { ...nodeBundle.alias, esbuild: "data:text/javascript,export const build = undefined" },
   });
   await machine.sudo("apt-get install -y docker.io docker-cli </dev/null");
   await machine.copy(

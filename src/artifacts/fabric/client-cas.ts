@@ -1,16 +1,17 @@
 import { verify, X509Certificate } from "node:crypto";
-import { readFile } from "node:fs/promises";
 import { resolve } from "node:path";
 import { AsnConvert } from "@peculiar/asn1-schema";
 import * as x509 from "@peculiar/asn1-x509";
 import type { FabricSettings } from "../../config/fabric/schema.js";
-import { type Finding, formatPath, type Path } from "../../config/findings.js";
+import { type Finding, fileFinding, formatPath, type Path } from "../../config/findings.js";
+import { FileError } from "../../files/file-error.js";
 import { type ClientCas, crlLimits, serialsInCrl } from "../../protocols/fabric/blocks/index.js";
 import { fingerprintOf, summarize } from "../../protocols/formats/certificate-summary.js";
 import { caServerName, clientCasOf } from "../../topology/fabric/changes/pki/client-cas.js";
 import { domainOf } from "../../topology/fabric/changes/pki/issued.js";
 import { everyOrganization } from "../../topology/fabric/plan/organizations.js";
 import type { CaServer, IntermediateCa } from "../../topology/fabric/plan/types.js";
+import { readPemFile } from "../pem-file.js";
 import type { PackageReader } from "../reader.js";
 
 /** An invalid file of a client CA. The message is that of the finding. */
@@ -29,11 +30,11 @@ export const clientCaFiles: PackageReader = {
     const clientCas: Record<string, ClientCas> = {};
     const caServers: Record<string, CaServer[]> = {};
     for (const [organization, settings] of Object.entries(fabric?.organizations ?? {})) {
-      const { cas, servers } = await readClientCas(organization, settings.clientCas, files);
+      const { cas, servers } = readClientCas(organization, settings.clientCas, files);
       if (cas) clientCas[organization] = cas;
       if (servers.length > 0) caServers[organization] = servers;
     }
-    const intermediateCas = fabric ? await readIntermediateCas(fabric, clientCas, files) : {};
+    const intermediateCas = fabric ? readIntermediateCas(fabric, clientCas, files) : {};
     return { packages: { clientCas, caServers, intermediateCas }, findings: files.findings };
   },
 };
@@ -45,7 +46,7 @@ export async function readClientCrls(
   directory: string,
 ): Promise<{ readonly crls: readonly string[]; readonly findings: readonly Finding[] }> {
   const files = new CaFiles(directory);
-  const { cas } = await readClientCas(organization, entries, files);
+  const { cas } = readClientCas(organization, entries, files);
   return { crls: cas?.crls ?? [], findings: files.findings };
 }
 
@@ -61,19 +62,25 @@ class CaFiles {
   }
 
   /** @param setting the setting that names the file, what it allows, and the section of its guide */
-  async parse<T>(
+  parse<T>(
     file: string,
     setting: { readonly path: Path; readonly allowed: string; readonly guide: string },
     parse: (text: string) => T,
-  ): Promise<T | undefined> {
-    const text = await readFile(resolve(this.#directory, file), "utf8").catch(() => undefined);
+  ): T | undefined {
+    const text = readPemFile(
+      resolve(this.#directory, file),
+      setting.path.at(-1) === "crlFile" ? "crl" : "x509",
+    );
+    if (text instanceof FileError) {
+      this.findings.push({ ...fileFinding(formatPath(setting.path), text), found: file });
+      return undefined;
+    }
     try {
-      if (text === undefined) throw new InvalidFile("the file cannot be read");
       return parse(text);
     } catch (error) {
       this.findings.push({
         path: formatPath(setting.path),
-        rule: text === undefined ? "file" : "malformed",
+        rule: "malformed",
         severity: "error",
         message: error instanceof InvalidFile ? error.message : "the file cannot be decoded",
         found: file,
@@ -85,7 +92,7 @@ class CaFiles {
   }
 }
 
-async function readClientCas(
+function readClientCas(
   organization: string,
   entries: FabricSettings["organizations"][string]["clientCas"],
   files: CaFiles,
@@ -94,7 +101,7 @@ async function readClientCas(
   const crls: string[] = [];
   const servers: CaServer[] = [];
   for (const [index, entry] of entries.entries()) {
-    const read = async <T>(key: keyof typeof expected, parse: (text: string) => T) => {
+    const read = <T>(key: keyof typeof expected, parse: (text: string) => T) => {
       const file = entry[key];
       const path = ["fabric", "organizations", organization, "clientCas", index, key];
       const guide = "docs/guides/applications.md#trust-your-own-ca";
@@ -102,11 +109,11 @@ async function readClientCas(
         ? undefined
         : files.parse(file, { path, allowed: expected[key], guide }, parse);
     };
-    const cas = await read("certificateFile", (text) => parseCas(text, files.known));
+    const cas = read("certificateFile", (text) => parseCas(text, files.known));
     own.push(...(cas ?? []));
-    crls.push(...((cas && (await read("crlFile", (text) => parseCrls(text, cas)))) ?? []));
+    crls.push(...((cas && read("crlFile", (text) => parseCrls(text, cas))) ?? []));
     const { url, caName } = entry;
-    const tlsCas = ((await read("tlsCaFile", parseCertificates)) ?? cas ?? []).map(String);
+    const tlsCas = (read("tlsCaFile", parseCertificates) ?? cas ?? []).map(String);
     if (url) servers.push({ name: caServerName(entry), url, ...(caName && { caName }), tlsCas });
   }
   if (own.length === 0) return { servers };
@@ -115,11 +122,11 @@ async function readClientCas(
   return { cas: { roots: roots.map(String), intermediates, crls }, servers };
 }
 
-async function readIntermediateCas(
+function readIntermediateCas(
   fabric: FabricSettings,
   clientCas: Readonly<Record<string, ClientCas>>,
   files: CaFiles,
-): Promise<Record<string, IntermediateCa>> {
+): Record<string, IntermediateCa> {
   const intermediateCas: Record<string, IntermediateCa> = {};
   const organizations = everyOrganization(fabric);
   const domains = organizations.map(({ domain }) => domain);
@@ -129,7 +136,7 @@ async function readIntermediateCas(
       allowed: "the PEM certificate of a P-256 CA, followed by its issuers up to the root",
       guide: "docs/guides/certificates.md#use-your-own-root",
     };
-    await files.parse(certificateFile, setting, (text) => {
+    files.parse(certificateFile, setting, (text) => {
       const chain = parseChain(text, domains, files.known);
       const { name, key } = summarize(chain[0] ?? "");
       if (name in intermediateCas) throw new InvalidFile(`another entry has the name ${name}`);

@@ -1,11 +1,12 @@
 import { resolve } from "node:path";
 import { type Finding, formatPath, type Path } from "../../config/findings.js";
+import { FileError } from "../../files/file-error.js";
 import { InvalidFileError, requirePinned } from "../../protocols/exchange.js";
 import { hostsOf, parseEndpoint } from "../../topology/fabric/plan/endpoints.js";
 import { everyOrganization } from "../../topology/fabric/plan/organizations.js";
 import type { ForeignNodes, Invitation, Partner } from "../../topology/fabric/plan/types.js";
 import { sortedEntries } from "../../topology/plan/names.js";
-import { readExchangedFile } from "../exchanged-file.js";
+import { readExchangedText } from "../exchanged-file.js";
 import type { PackageReader } from "../reader.js";
 
 /** Reads the bundles and invitations of other owners. */
@@ -19,9 +20,9 @@ export const partnerFiles: PackageReader = {
     const findings: Finding[] = [];
     const read = (path: Path, file: string, command: string, use: (text: string) => void) => {
       try {
-        use(readExchangedFile(resolve(directory, file)).toString());
+        use(readExchangedText(resolve(directory, file)));
       } catch (error) {
-        if (!(error instanceof InvalidFileError)) throw error;
+        if (!(error instanceof FileError)) throw error;
         findings.push({
           path: formatPath(["fabric", ...path]),
           rule: "file",

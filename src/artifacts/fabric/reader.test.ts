@@ -122,7 +122,7 @@ test.each<{ at: string; message: string; files?: Files; chaincode?: object }>([
     message: "prebuilt image is also set",
     chaincode: { image: "registry.bank.internal/cc:1" },
   },
-  { at: "mycc.path", message: "not a CouchDB index", files: { [`${indexes}/a.json`]: "{" } },
+  { at: "mycc.path", message: "not a CouchDB index", files: { [`${indexes}/a.json`]: "{}" } },
   { at: "mycc.path", message: "not a CouchDB index", files: { "cc/META-INF/statedb/couchdb/a.json": index } },
   { at: "build.dockerfile", message: "no such file", chaincode: { build: { dockerfile: "Dockerfile" } } },
   { at: "build.server", message: "unknown server", chaincode: { build: { server: "p9" } } },

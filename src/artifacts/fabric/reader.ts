@@ -1,10 +1,13 @@
 import { existsSync, realpathSync, statSync } from "node:fs";
-import { readdir, readFile } from "node:fs/promises";
+import { readdir } from "node:fs/promises";
 import { join, relative, resolve } from "node:path";
 import { type ChaincodeSettings, definitionsIn } from "../../config/fabric/schema.js";
 import { inspectSource } from "../../config/fabric/source/inspect.js";
 import { type Finding, formatPath } from "../../config/findings.js";
 import { isWithin, listSourceFiles } from "../../config/source-files.js";
+import { FileError, tryFile } from "../../files/file-error.js";
+import { parseJson } from "../../files/json.js";
+import { readText } from "../../files/read.js";
 import { chaincodeImage, type IndexFile } from "../../topology/fabric/plan/chaincode/chaincode-build.js";
 import { byName } from "../../topology/plan/names.js";
 import type { Violation } from "../../topology/rules/rule.js";
@@ -21,8 +24,9 @@ export const chaincodeSources: PackageReader = {
       if (settings.path === undefined || settings.image !== undefined) continue;
       const root = resolve(directory, settings.path);
       const image = chaincodeImage(chaincode, settings);
-      const files = await readIndexFiles(directory, root);
-      const problem = checkSource(root, directory, settings) ?? checkIndexFiles(root, files, settings);
+      const names = await listIndexFiles(directory, root);
+      const { files, problem: invalid } = readIndexFiles(root, names);
+      const problem = checkSource(root, directory, settings) ?? invalid ?? duplicateIndex(names, settings);
       // Commands such as `status` take the build's ID from the state, and must work whatever the source is.
       if (problem && depth === "package" && Object.hasOwn(imageIds, image)) continue;
       if (!problem) chaincodeIndexes[image] = files;
@@ -82,58 +86,56 @@ function ignoredIn(project: string, root: string): (path: string) => boolean {
   }
 }
 
-async function readIndexFiles(project: string, root: string): Promise<IndexFile[]> {
+async function listIndexFiles(project: string, root: string): Promise<string[]> {
   const isIgnored = ignoredIn(project, root);
   const entries = await readdir(join(root, "META-INF", "statedb"), {
     recursive: true,
     withFileTypes: true,
   }).catch(() => []);
-  const paths = entries
+  return entries
     .filter((entry) => !entry.isDirectory() && !entry.name.startsWith("."))
     .map((entry) => join(entry.parentPath, entry.name))
     .filter((path) => !isIgnored(path))
-    .sort(byName);
-  return Promise.all(
-    paths.map(async (path) => ({
-      name: relative(root, path),
-      content: await readFile(path).catch(() => Buffer.alloc(0)),
-    })),
-  );
+    .sort(byName)
+    .map((path) => relative(root, path));
 }
 
 /** Where a peer looks for indexes (Fabric source, internal/ccmetadata/validators.go). */
 const indexPath = /^META-INF\/statedb\/couchdb\/(collections\/[\w-]+\/)?indexes\/[^/]+\.json$/;
 
 /** A peer only logs an index that it cannot create, and queries then fail or scan all documents. */
-function checkIndexFiles(
-  root: string,
-  files: readonly IndexFile[],
-  { indexes }: ChaincodeSettings,
-): Problem | undefined {
-  const linked = files.find(
-    ({ name }) =>
-      !existsSync(join(root, name)) || realpathSync(join(root, name)) !== join(realpathSync(root), name),
-  );
-  if (linked)
-    return {
-      keys: ["path"],
-      message: "an index file is behind a symbolic link, so a change to it would not be detected",
-      found: linked.name,
-      allowed: "regular files under META-INF",
-      remedy: "replace the link with a copy",
-    };
-  const invalid = files.find(({ name, content }) => !indexPath.test(name) || !isIndex(content));
-  if (invalid)
-    return {
-      keys: ["path"],
-      message: "not a CouchDB index that a peer would create",
-      found: invalid.name,
-      allowed: "JSON with index.fields, in META-INF/statedb/couchdb/[collections/NAME/]indexes/NAME.json",
-      remedy: "correct, move or delete the file",
-    };
-  const twice = Object.keys(indexes).find((index) =>
-    files.some(({ name }) => name.endsWith(`/${index}.json`)),
-  );
+function readIndexFiles(root: string, names: readonly string[]): { files: IndexFile[]; problem?: Problem } {
+  const files: IndexFile[] = [];
+  for (const name of names) {
+    const text = tryFile(() => readIndex(root, name));
+    if (text instanceof FileError) {
+      const allowed =
+        "JSON with index.fields, in META-INF/statedb/couchdb/[collections/NAME/]indexes/NAME.json";
+      const { message, remedy } = text;
+      return { files, problem: { keys: ["path"], message, found: name, allowed, remedy } };
+    }
+    files.push({ name, content: Buffer.from(text) });
+  }
+  return { files };
+}
+
+/** Returns an index without its byte order mark, which a peer rejects. @throws FileError */
+function readIndex(root: string, name: string): string {
+  const path = join(root, name);
+  if (!existsSync(path) || realpathSync(path) !== join(realpathSync(root), name))
+    throw new FileError(
+      "an index file is behind a symbolic link, so a change to it would not be detected",
+      "replace the link with a copy",
+    );
+  if (indexPath.test(name)) {
+    const text = readText(path);
+    if (Array.isArray(Object(parseJson(text, { duplicateKeys: "last" })).index?.fields)) return text;
+  }
+  throw new FileError("not a CouchDB index that a peer would create", "correct, move or delete the file");
+}
+
+function duplicateIndex(names: readonly string[], { indexes }: ChaincodeSettings): Problem | undefined {
+  const twice = Object.keys(indexes).find((index) => names.some((name) => name.endsWith(`/${index}.json`)));
   if (twice === undefined) return undefined;
   return {
     keys: ["indexes", twice],
@@ -142,12 +144,4 @@ function checkIndexFiles(
     allowed: "each index either in the source or in the stack file",
     remedy: "remove the key",
   };
-}
-
-function isIndex(content: Uint8Array): boolean {
-  try {
-    return Array.isArray(JSON.parse(Buffer.from(content).toString()).index.fields);
-  } catch {
-    return false;
-  }
 }

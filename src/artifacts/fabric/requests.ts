@@ -1,9 +1,10 @@
 import { createPublicKey, verify } from "node:crypto";
-import { readFile } from "node:fs/promises";
 import { resolve } from "node:path";
 import { CertificationRequest } from "@peculiar/asn1-csr";
 import { AsnConvert } from "@peculiar/asn1-schema";
-import { type Finding, formatPath } from "../../config/findings.js";
+import { type Finding, fileFinding, formatPath } from "../../config/findings.js";
+import { FileError } from "../../files/file-error.js";
+import { readPemFile } from "../pem-file.js";
 import type { PackageReader } from "../reader.js";
 
 /** Reads the public keys of the users' certificate signing requests. */
@@ -14,15 +15,20 @@ export const signingRequests: PackageReader = {
     for (const [organization, { users }] of Object.entries(fabric?.organizations ?? {}))
       for (const [index, { csr }] of users.entries()) {
         if (csr === undefined) continue;
-        const pem = await readFile(resolve(directory, csr), "utf8").catch(() => undefined);
-        const read = pem === undefined ? { problem: "the file cannot be read" } : requestedKey(pem);
+        const path = formatPath(["fabric", "organizations", organization, "users", index, "csr"]);
+        const pem = readPemFile(resolve(directory, csr), "req");
+        if (pem instanceof FileError) {
+          findings.push({ ...fileFinding(path, pem), found: csr });
+          continue;
+        }
+        const read = requestedKey(pem);
         // A revocation is recorded for one key of one identity.
         const isShared = "key" in read && Object.values(requestedKeys).includes(read.key);
         if ("key" in read && !isShared) requestedKeys[csr] = read.key;
         else
           findings.push({
-            path: formatPath(["fabric", "organizations", organization, "users", index, "csr"]),
-            rule: pem === undefined ? "file" : "malformed",
+            path,
+            rule: "malformed",
             severity: "error",
             message: "key" in read ? "another user's CSR has the same key" : read.problem,
             found: csr,

@@ -249,7 +249,7 @@ test.each<[string, Files, Files]>([
     { ...node, "cc/.yarnrc.yml": 'npmAuthToken: "x"' },
     { "cc/.yarnrc.yml": 'npmAuthToken: "$X"' },
   ],
-  ["correct the file", { "cc/package.json": "{" }, node],
+  ["use the complete file", { "cc/package.json": "{" }, node],
   ["write 22 into .nvmrc", manifest({ engines: { node: "^12.16" } }), { "cc/.nvmrc": "22" }],
   ["pnpm install", manifest({ packageManager: "pnpm@10.1.0" }), empty("cc/pnpm-lock.yaml")],
   ["2.5.8", shim("2.4.0"), shim("2.5.8")],

@@ -1,9 +1,10 @@
 import { resolve } from "node:path";
 import type { Finding } from "../../config/findings.js";
-import { InvalidFileError, requirePinned } from "../../protocols/exchange.js";
+import { FileError } from "../../files/file-error.js";
+import { requirePinned } from "../../protocols/exchange.js";
 import { parseInvitation, parseRequest, pending } from "../../topology/fisco/plan/partners/files.js";
 import { fileFinding } from "../../topology/fisco/plan/partners/plan.js";
-import { readExchangedFile } from "../exchanged-file.js";
+import { readExchangedText } from "../exchanged-file.js";
 import type { PackageReader } from "../reader.js";
 
 /** Reads the requests of a chain's partners, or the stack's invitation. */
@@ -13,9 +14,9 @@ export const fiscoExchangedFiles: PackageReader = {
     const findings: Finding[] = [];
     const read = <File>(partner: string | undefined, path: string, parse: (text: string) => File) => {
       try {
-        return parse(readExchangedFile(resolve(directory, path)).toString());
+        return parse(readExchangedText(resolve(directory, path)));
       } catch (error) {
-        if (!(error instanceof InvalidFileError)) throw error;
+        if (!(error instanceof FileError)) throw error;
         findings.push(fileFinding(partner, error.message, { found: path }));
         return undefined;
       }

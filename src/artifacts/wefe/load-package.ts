@@ -1,6 +1,8 @@
-import { readFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import type { Finding } from "../../config/findings.js";
+import { decodeVendorText } from "../../files/decode.js";
+import { FileError, tryFile } from "../../files/file-error.js";
+import { readBytes } from "../../files/read.js";
 import type { PackageDepth } from "../../topology/plan/context.js";
 import type { VendorArchive } from "../../topology/plan/images/archive-image.js";
 import { parseChecksums } from "../../topology/wefe/plan/package/checksums.js";
@@ -73,13 +75,11 @@ export async function readPins(
   const { checksums: file } = settings;
   const requested = depth === "package" ? { ...settings, images: { amd64: [], arm64: [] } } : settings;
   if (file === undefined) return pinsOf(requested, directory, { lines: [], unreadable: [] });
-  try {
-    return pinsOf(requested, directory, parseChecksums(await readFile(resolve(directory, file), "utf8")));
-  } catch (error) {
-    const found = error instanceof Error ? error.message : String(error);
-    return {
-      of: new Map(),
-      findings: [unusableChecksums(`the checksum file ${file} cannot be read`, found)],
-    };
-  }
+  const text = tryFile(() => decodeVendorText(readBytes(resolve(directory, file))));
+  if (!(text instanceof FileError)) return pinsOf(requested, directory, parseChecksums(text));
+  const finding = unusableChecksums(text.message, file);
+  return {
+    of: new Map(),
+    findings: [text.reason === "missing" ? finding : { ...finding, remedy: text.remedy }],
+  };
 }

@@ -11,6 +11,7 @@ import {
   validateEntries,
 } from "../../topology/wefe/plan/package/entries.js";
 import { packageFinding } from "../../topology/wefe/plan/package/findings.js";
+import { maxPackageTextBytes } from "../../topology/wefe/plan/package/text.js";
 import type { PackageEntry, PackageFiles } from "../../topology/wefe/plan/package/types.js";
 import { readTarHeaders, type TarHeader } from "../images/tar.js";
 import { type DigestSource, noDigestCache } from "./digest-cache.js";
@@ -26,9 +27,6 @@ export interface ReadPackage extends PackageFiles {
 export type PackageReading =
   | { readonly ok: true; readonly files: ReadPackage }
   | { readonly ok: false; readonly findings: readonly Finding[] };
-
-/** Maximum size of a configuration file. */
-const maxTextBytes = 4 * 1024 ** 2;
 
 /** Size of the read buffer. */
 const chunkBytes = 1024 ** 2;
@@ -186,7 +184,7 @@ function toPackageReading(
       digest: digestOf(found),
       text(path) {
         const part = at(path);
-        if (!part || part.size > maxTextBytes) return undefined;
+        if (!part || part.size > maxPackageTextBytes) return undefined;
         return readPart(part).toString("utf8");
       },
       content(path) {

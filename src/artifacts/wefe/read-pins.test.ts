@@ -16,7 +16,7 @@ test("a missing checksum file is reported once, not per pinned file", async () =
   const { of, findings } = await readPins(settings, "/nowhere", "package and images");
   expect(of.size).toBe(0);
   expect(findings).toMatchObject([
-    { path: "wefe.package.checksums", rule: "package-pin", found: expect.stringContaining("ENOENT") },
+    { path: "wefe.package.checksums", rule: "package-pin", message: expect.stringContaining("no such file") },
   ]);
 });
 

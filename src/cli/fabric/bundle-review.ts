@@ -1,10 +1,11 @@
 /** The checks of `org import` that need Fabric's protobuf modules. */
 
-import { readExchangedFile } from "../../artifacts/exchanged-file.js";
+import { readExchangedText } from "../../artifacts/exchanged-file.js";
+import { fromFile } from "../../operations/errors.js";
 import { selectNamed } from "../../operations/fabric/caller.js";
 import { channelClient } from "../../operations/fabric/channel-client.js";
 import { readOperations } from "../../operations/fabric/operations.js";
-import { fromFile, projectPath, replacementLines } from "../../operations/stack/exchange.js";
+import { projectPath, replacementLines } from "../../operations/stack/exchange.js";
 import { openStack } from "../../operations/stack/open.js";
 import type { StackRef } from "../../operations/stack/stack-ref.js";
 import { firstLine } from "../../operations/text/lines.js";
@@ -96,9 +97,7 @@ async function sharedChannels(stackRef: StackRef, plan: PlanWithFabric, mspId: s
         if (block) return configOf(block);
       }
       if (!invitation?.file) return [];
-      const { configBlock } = readInvitation(
-        readExchangedFile(projectPath(stackRef, invitation.file)).toString(),
-      );
+      const { configBlock } = readInvitation(readExchangedText(projectPath(stackRef, invitation.file)));
       return configOf(Buffer.from(configBlock, "base64"));
     });
     return (await Promise.all(found)).flat();

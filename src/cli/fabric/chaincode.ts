@@ -1,6 +1,4 @@
 import { isUtf8 } from "node:buffer";
-import { readFile } from "node:fs/promises";
-import { text } from "node:stream/consumers";
 import type { Command } from "commander";
 import type { RequestFailure } from "../../actions/fabric/organization-client.js";
 import { UsageError } from "../../operations/errors.js";
@@ -23,6 +21,7 @@ import { contentOf } from "../../protocols/fabric/definition.js";
 import { byName } from "../../topology/plan/names.js";
 import type { CliCommand, ParentCommand } from "../command.js";
 import { callerOptions } from "./caller-options.js";
+import { readTransient } from "./transient.js";
 
 interface CallOptions extends CallerOptions {
   readonly transient?: string;
@@ -33,8 +32,8 @@ const callHelp = `
 The command connects through the organisation's server, so this machine needs no route to the peers. The private key
 stays on this machine. Put -- before an argument that starts with a hyphen.
 
---transient names a file with a JSON object, or - for standard input. String values are passed as they are, and other
-values as JSON. Transient data is never logged or stored on the ledger.`;
+--transient names a file with a JSON object, or - for standard input. String values are passed without their quotes, and
+other values as they are written, without whitespace. Transient data is never logged or stored on the ledger.`;
 
 const list: CliCommand<CallerOptions> = {
   name: "list",
@@ -99,7 +98,13 @@ async function prepareCall(
   name: string,
   args: readonly string[],
 ) {
-  const transient = options.transient === undefined ? {} : parseTransient(await readInput(options.transient));
+  // Node.js has already replaced the bytes, so the ledger would get other text.
+  const undecoded = [name, ...args].findIndex((one) => one.includes("\ufffd"));
+  if (undecoded >= 0)
+    throw new UsageError(
+      `${undecoded === 0 ? "the function's name" : `argument ${undecoded}`} is not UTF-8 text. Use a terminal or a script in UTF-8`,
+    );
+  const transient = options.transient === undefined ? {} : await readTransient(options.transient);
   const operations = await readOperations(stackRef);
   const channels = selectChannels(operations, options);
   if (options.channel === undefined)
@@ -120,42 +125,6 @@ async function prepareCall(
     user: caller.user,
   };
   return { caller, subject, call: { channel: channel.name, chaincode, function: name, args, transient } };
-}
-
-function readInput(file: string): Promise<string> {
-  if (file === "-") return text(process.stdin);
-  // The name is not repeated, because it may be the data itself.
-  return readFile(file, "utf8").catch(() =>
-    Promise.reject(
-      new UsageError("--transient: the file cannot be read. Name a JSON file, or - for standard input"),
-    ),
-  );
-}
-
-/** Parses transient data. @throws UsageError that does not quote the data */
-export function parseTransient(json: string): Record<string, Uint8Array> {
-  const invalid = new UsageError(
-    '--transient: expected a JSON object, such as {"asset_properties": {"size": 5}}',
-  );
-  let parsed: unknown;
-  try {
-    parsed = JSON.parse(json, (_, value) => {
-      if (Number.isInteger(value) && !Number.isSafeInteger(value))
-        throw new UsageError(
-          "--transient: a number above 2^53 would be rounded; pass the enclosing value as a string",
-        );
-      return value;
-    });
-  } catch (error) {
-    throw error instanceof UsageError ? error : invalid;
-  }
-  if (typeof parsed !== "object" || parsed === null || Array.isArray(parsed)) throw invalid;
-  return Object.fromEntries(
-    Object.entries(parsed).map(([key, value]) => [
-      key,
-      Buffer.from(typeof value === "string" ? value : JSON.stringify(value)),
-    ]),
-  );
 }
 
 /** Returns a result as text, or in base64 if it is binary. */

@@ -5,9 +5,10 @@ import type { common } from "@hyperledger/fabric-protos";
 import { queryAllCommitted } from "../../actions/fabric/chaincode/lifecycle.js";
 import { queryPeerHeight } from "../../actions/fabric/peers.js";
 import type { Operations } from "../../actions/fabric/specs.js";
-import { readExchangedFile, writePublicFile } from "../../artifacts/exchanged-file.js";
+import { readExchangedFile, readExchangedText, writePublicFile } from "../../artifacts/exchanged-file.js";
 import { requireOwnHosts } from "../../artifacts/fabric/partners.js";
-import { UsageError } from "../../operations/errors.js";
+import { decodeText } from "../../files/decode.js";
+import { fromFile, UsageError } from "../../operations/errors.js";
 import { asCaller, selectCaller, selectNamed } from "../../operations/fabric/caller.js";
 import { readOperations } from "../../operations/fabric/operations.js";
 import type { Outcome } from "../../operations/outcome.js";
@@ -15,7 +16,6 @@ import { requireReplaceable } from "../../operations/output-file.js";
 import {
   exportOutcome,
   fingerprintPrompt,
-  fromFile,
   newCopyPath,
   projectPath,
   replacementLines,
@@ -84,9 +84,7 @@ export async function invite(
   // Anchor peers are in the block. A copy of them would outlast their removal.
   const earlier = planned.invitation?.file;
   const foreignPeers = [
-    ...Object.entries(
-      earlier ? readInvitation(readExchangedFile(projectPath(stackRef, earlier)).toString()).peers : {},
-    ),
+    ...Object.entries(earlier ? readInvitation(readExchangedText(projectPath(stackRef, earlier))).peers : {}),
     ...(fabric.partners ?? []).map((one) => [one.mspId, one.peers] as const),
   ].filter(([id]) => foreign.some((one) => one.mspId === id));
   const own = await Promise.all(
@@ -176,12 +174,12 @@ function readFiles(
   options: AcceptOptions,
 ): { readonly text: string; readonly fingerprint?: string } {
   const bytes = readExchangedFile(path);
-  if (/^\W*\{\s*"/.test(bytes.subarray(0, 20).toString())) {
+  if (/^\W*\{\W*"/.test(bytes.toString("latin1", 0, 40))) {
     if (options.genesisBlock ?? options.hostAlias)
       throw new UsageError(
         "--genesis-block and --host-alias apply only to a block; set fabric.hostAliases instead",
       );
-    return { text: bytes.toString() };
+    return { text: decodeText(bytes) };
   }
   const { genesisBlock: first } = options;
   const genesis = first === undefined ? undefined : fromFile(first, () => readExchangedFile(first));
@@ -216,7 +214,7 @@ function sentBundle(
 ) {
   if (path === undefined) return [];
   return fromFile(path, () => {
-    const text = readExchangedFile(path).toString();
+    const text = readExchangedText(path);
     const admin = admins.find(({ certificate }) => isSealedBy(text, certificate));
     if (!admin) throw new InvalidFileError("no admin of this stack has signed it");
     return [partnerOf(admin.name, readBundle(text))];

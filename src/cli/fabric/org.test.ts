@@ -110,7 +110,7 @@ test.each<[string, Record<string, string>, object, string]>([
     "choose another with --name",
   ],
   ["an expired bundle", { sent: bundleText(org5, {}, new Date(0)) }, {}, "expired at 1970-01-31"],
-  ["a huge file", { sent: " ".repeat(9 * 1024 ** 2) }, {}, "at most 8 MiB"],
+  ["a huge file", { sent: " ".repeat(9 * 1024 ** 2) }, {}, "larger than 8 MiB"],
   ["another fingerprint", { sent: bundleText(org5) }, { fingerprint: "ab" }, "not the file that was sent"],
   ["an unknown channel", { sent: bundleText(org5) }, { channel: ["other"] }, "choose from: trade"],
   [

@@ -3,15 +3,15 @@ import { isIPv4 } from "node:net";
 import { join, relative } from "node:path";
 import { Option } from "commander";
 import { parse } from "yaml";
-import { readExchangedFile, writePublicFile } from "../../artifacts/exchanged-file.js";
+import { readExchangedFile, readExchangedText, writePublicFile } from "../../artifacts/exchanged-file.js";
 import { requireDistinct, requireOwnHosts } from "../../artifacts/fabric/partners.js";
-import { UsageError } from "../../operations/errors.js";
+import { decodeText } from "../../files/decode.js";
+import { fromFile, UsageError } from "../../operations/errors.js";
 import { selectNamed } from "../../operations/fabric/caller.js";
 import { readOperations } from "../../operations/fabric/operations.js";
 import {
   exportOutcome,
   fingerprintPrompt,
-  fromFile,
   newCopyPath,
   projectPath,
   sealedText,
@@ -119,19 +119,21 @@ function readMspDirectory(directory: string) {
     .sort();
   if (paths.length > 100) throw new InvalidFileError("it has more than 100 files");
   const files = new Map(paths.map((path) => [path, readExchangedFile(path)]));
+  const textOf = (path: string) => fromFile(path, () => decodeText(files.get(path) ?? Buffer.of()));
   const base64 = (content: string | Buffer) => Buffer.from(content).toString("base64");
   const lists = Object.entries(mspDirectories).map(([field, name]) => [
     field,
     [...files]
       .filter(([path]) => path.startsWith(join(directory, name, "/")))
-      .flatMap(([, content]): (string | Buffer)[] =>
-        name === "crls" ? [content] : certificatesIn(content.toString()),
+      .flatMap(([path, content]): (string | Buffer)[] =>
+        name === "crls" ? [content] : certificatesIn(textOf(path)),
       )
       .map(base64),
   ]);
+  const yaml = textOf(join(directory, "config.yaml"));
   let config: Record<string, Record<string, Record<string, string>> | undefined>;
   try {
-    config = Object(parse(files.get(join(directory, "config.yaml"))?.toString() ?? ""));
+    config = Object(parse(yaml));
   } catch {
     throw new InvalidFileError("its config.yaml is not YAML");
   }
@@ -322,9 +324,7 @@ async function readPartner(plan: PlanWithFabric, path: string, options: ImportOp
       ...directory?.fields,
       ...nodes,
     };
-    const text = directory
-      ? sealedText(seal(bundleKind, content, new Date()))
-      : readExchangedFile(path).toString();
+    const text = directory ? sealedText(seal(bundleKind, content, new Date())) : readExchangedText(path);
     const bundle = readBundle(text);
     requireUnexpired(bundle, new Date());
     const partner = partnerOf(options.name ?? bundle.name, bundle);

@@ -14,12 +14,13 @@ import { signAs } from "../../actions/fabric/identity.js";
 import { serverOf } from "../../actions/gates/member.js";
 import { probeTls } from "../../actions/tls-over.js";
 import { readExchangedFile } from "../../artifacts/exchanged-file.js";
-import { UsageError } from "../../operations/errors.js";
+import { FileError } from "../../files/file-error.js";
+import { fromFile, UsageError } from "../../operations/errors.js";
 import { selectNamed } from "../../operations/fabric/caller.js";
 import { type ConnectedStack, channelClient } from "../../operations/fabric/channel-client.js";
 import { readOperations } from "../../operations/fabric/operations.js";
 import type { Change, Outcome } from "../../operations/outcome.js";
-import { fromFile, projectPath } from "../../operations/stack/exchange.js";
+import { projectPath } from "../../operations/stack/exchange.js";
 import { firstLine, joinLines, listText } from "../../operations/text/lines.js";
 import { table } from "../../operations/text/table.js";
 import { InvalidFileError } from "../../protocols/exchange.js";
@@ -106,7 +107,7 @@ async function review(
       const report = { file, id, digest, channel, changes: configDiff(root, to), ...signatures, warnings };
       return { proposal, client, config, root, to, objections, report };
     } catch (error) {
-      throw error instanceof InvalidFileError
+      throw error instanceof FileError
         ? error
         : new InvalidFileError("it would make the configuration invalid");
     }
@@ -191,7 +192,7 @@ export async function list(given: Stack): Promise<Outcome> {
       );
       if (found) [state, missing] = [found.maySuffice ? "ready" : "waiting", found.missing];
     } catch (error) {
-      if (!(error instanceof InvalidFileError)) throw error;
+      if (!(error instanceof FileError)) throw error;
       state = `invalid: ${error.message}`;
     }
     report.push({ file, channel, state, missing });

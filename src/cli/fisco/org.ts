@@ -1,14 +1,13 @@
 import { createPublicKey, type KeyObject } from "node:crypto";
 import { resolve } from "node:path";
-import { readExchangedFile, writePublicFile } from "../../artifacts/exchanged-file.js";
+import { readExchangedText, writePublicFile } from "../../artifacts/exchanged-file.js";
 import type { FiscoSettings } from "../../config/fisco/schema.js";
 import { ConfigurationError } from "../../config/load.js";
-import { UsageError } from "../../operations/errors.js";
+import { fromFile, UsageError } from "../../operations/errors.js";
 import type { Change, Outcome } from "../../operations/outcome.js";
 import {
   exportOutcome,
   fingerprintPrompt,
-  fromFile,
   newCopyPath,
   projectPath,
   replacementLines,
@@ -133,7 +132,7 @@ async function importFile(
   const fisco: Partial<FiscoSettings> = Object(readSettings(stackRef).raw.fisco);
   const joins = fisco.invitation !== undefined;
   const { text, file } = fromFile(path, () => {
-    const text = readExchangedFile(path).toString();
+    const text = readExchangedText(path);
     if (!joins && kindOf(text) === invitationKind)
       throw new InvalidFileError("the file is an invitation, but this stack has no fisco.invitation");
     const parsed = joins ? parseInvitation(text) : parseRequest(text);

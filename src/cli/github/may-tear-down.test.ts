@@ -34,7 +34,7 @@ test.each([
 });
 
 test("teardown is refused for a stack without a stack file", () => {
-  expect(teardownRefusal("x", join(directory, "Pulumi.none.yaml"))).toContain("file not found");
+  expect(teardownRefusal("x", join(directory, "Pulumi.none.yaml"))).toContain("no such file");
 });
 
 test.each([

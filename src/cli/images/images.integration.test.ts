@@ -135,6 +135,25 @@ test.each(["auths", "credential helper"])("pin uses the login that docker login 
   expect(locked()["base-ubuntu"].digest).toBe(digest);
 });
 
+test.each([
+  {
+    config: () => ({ auths: { [secure.address]: { auth: btoa("reader:"), identitytoken: "t" } } }),
+    message: "config.json has an identity token, which only Docker can use. Set images.credentials",
+  },
+  { config: () => ({ credsStore: "token" }), message: "docker-credential-token has an identity token" },
+  { config: () => ({ credsStore: "absent" }), message: "docker-credential-absent get failed" },
+  { config: () => ({ auths: [] }), message: "config.json has an invalid value at auths" },
+])("pin names an unusable login only if the registry needs one: $message", async ({ config, message }) => {
+  writeFileSync(join(folder, "config.json"), JSON.stringify(config()));
+  const helper = `#!/bin/sh\necho '{"Username": "<token>", "Secret": "t"}'\n`;
+  writeFileSync(join(folder, "docker-credential-token"), helper, { mode: 0o755 });
+  vi.stubEnv("PATH", `${folder}:${process.env.PATH}`);
+  await expect(run("pin", fromSecure())).rejects.toThrow(message);
+  await run("pin", fromPlain());
+  await run("pin --update", { ...fromSecure(), credentials: { address: secure.address, ...login } });
+  expect(locked()["base-ubuntu"].digest).toBe(digest);
+});
+
 test("a tag that has moved changes the lock file only with --update", async () => {
   onTestFinished(async () => void (await publish(plain, "24.04")));
   const first = await publish(plain, "24.04", "first");

@@ -49,7 +49,7 @@ export async function loadStackImages(stackRef: StackRef): Promise<StackImages> 
   );
   throwOnErrors(stackRef.label, relevant);
   if (!settings?.imageLock) throw new UsageError(`${stackRef.file}: cannot be loaded`);
-  const ca = await readMirrorCa(settings.images, directory);
+  const ca = readMirrorCa(settings.images, directory);
   throwOnErrors(stackRef.label, ca.findings);
   const access = { login: loginsOf(settings.images, stackRef), ...ca.packages };
   // Other commands do not need the registry client, which takes time to load.

@@ -11,12 +11,12 @@ import { messageOf } from "../../runtime/ssh/errors.js";
 import type { MirrorCa } from "../../topology/plan/context.js";
 import { type Descriptor, digestOf, mediaTypes } from "../../topology/plan/images/manifest.js";
 import { imageName, registryHost } from "../../topology/plan/images/reference.js";
-import type { Login } from "./logins.js";
+import type { Login, UnusableLogin } from "./logins.js";
 
 /** How the operator's machine accesses registries. */
 export interface RegistryAccess {
   /** Returns the login for a registry's `host[:port]`, if there is one. */
-  login(host: string): Promise<Login | undefined>;
+  login(host: string): Promise<Login | UnusableLogin | undefined>;
   readonly mirrorCa?: MirrorCa | undefined;
 }
 
@@ -141,7 +141,8 @@ export class RemoteImage {
 
   async #call<T>(send: Send<T>): Promise<T> {
     const host = this.#host;
-    const login = await this.#access.login(host);
+    const stored = await this.#access.login(host);
+    const login = stored && "username" in stored ? stored : undefined;
     const { mirrorCa } = this.#access;
     const { env } = process;
     const options = {
@@ -176,13 +177,13 @@ export class RemoteImage {
       throw this.#failure(
         plainHttp
           ? `${host} does not use TLS, which is required except on loopback`
-          : this.#explain(error, login),
+          : this.#explain(error, stored),
       );
     }
   }
 
   /** Omits the body of an error response, in which a registry could repeat the login. */
-  #explain(error: unknown, login: Login | undefined): string {
+  #explain(error: unknown, login: Login | UnusableLogin | undefined): string {
     const host = this.#host;
     const { statusCode, code = "", name, headers } = error as RequestFailure;
     // A mirror replaces only Docker Hub.
@@ -195,8 +196,11 @@ export class RemoteImage {
     const refusal = statusCode === 403 || statusCode === 407;
     if (refusal && this.#proxy && headers?.["docker-distribution-api-version"] === undefined)
       return `${host} or the proxy returned status ${statusCode}. Check HTTPS_PROXY and NO_PROXY${orMirror}`;
-    if (statusCode === 401 || statusCode === 403)
-      return login
+    const isDenied = statusCode === 401 || statusCode === 403;
+    if (login && "problem" in login && (isDenied || statusCode === 429))
+      return `${host} requires a login, but ${login.problem}`;
+    if (isDenied)
+      return login && "source" in login
         ? `${host} denied access with the login from ${login.source}. Check the login and the image's name`
         : `${host} denied access. Check the image's name, or set images.credentials for ${host}`;
     if (statusCode === 429) return `${host} limits the request rate. Set images.credentials${orMirror}`;

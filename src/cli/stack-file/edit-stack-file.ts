@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, realpathSync, renameSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, realpathSync, renameSync, statSync, writeFileSync } from "node:fs";
 import { isAlias, isMap, isNode, isScalar, parseDocument, stringify } from "yaml";
 import { valueAt } from "../../config/errors/issues.js";
 import type { NetworkKey } from "../../config/networks.js";
@@ -6,7 +6,8 @@ import { settingOf } from "../../config/pulumi/keys.js";
 import { readProject } from "../../config/pulumi/project.js";
 import { providerOf } from "../../config/pulumi/shared.js";
 import { readStackFile } from "../../config/stack-file.js";
-import { UsageError } from "../../operations/errors.js";
+import { readText } from "../../files/read.js";
+import { fromFile, UsageError } from "../../operations/errors.js";
 import type { StackRef } from "../../operations/stack/stack-ref.js";
 import { logWarning } from "../../runtime/scope.js";
 
@@ -30,7 +31,7 @@ export function writeSetting(
   const hidden = providerOf(shared, path.slice(0, -1));
   const depth = hidden?.path.length ?? path.length;
   const written = nested(valueAt(raw, path.slice(0, depth)), path.slice(depth), value);
-  const before = exists ? readFileSync(file, "utf8") : file.endsWith(".json") ? "{}" : "";
+  const before = exists ? fromFile(file, () => readText(file)) : file.endsWith(".json") ? "{}" : "";
   const text = withSetting(before, network, path.slice(1, depth), written, readProject(stackRef.folder));
   writeFileSync(`${file}.${process.pid}`, text, exists ? { mode: statSync(file).mode } : {});
   renameSync(`${file}.${process.pid}`, file);
@@ -85,7 +86,7 @@ export function withSetting(
   if (section === null) return `${text.trimEnd()}\n${block}`.trimStart();
   if (!isMap(section)) throw new UsageError(`cannot edit consortium:${network}; add this to it: ${inline}`);
 
-  const indentation = text.slice(text.lastIndexOf("\n", start) + 1, start).replace("\ufeff", "");
+  const indentation = text.slice(text.lastIndexOf("\n", start) + 1, start);
   const newline = `\n${" ".repeat(indentation.length)}`;
   const pair = section.flow ? inline : block.trimEnd().replaceAll("\n", newline);
   const present = section.items.find(({ key }) => isScalar(key) && key.value === setting);

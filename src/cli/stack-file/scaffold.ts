@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import { basename, dirname, join, relative, resolve } from "node:path";
 import { stringify } from "yaml";
 import { UsageError } from "../../operations/errors.js";
+import { readPackageJson } from "../../operations/stack/package-json.js";
 import { findProject, nearest, programExport } from "../../operations/stack/project.js";
 import { checkoutPath } from "../../runtime/checkout.js";
 
@@ -27,17 +28,16 @@ const lockFileOf = (folder: string) =>
  */
 export function pinPulumiSdk(directory: string): string[] {
   const sdk = "@pulumi/pulumi";
-  const read = (path: string) => JSON.parse(readFileSync(path, "utf8"));
   const file = nearest(resolve(directory), ["package.json"]);
   const lock = lockFileOf(resolve(directory));
   const install = installers[basename(lock)];
   if (file === undefined || install === undefined) return [];
-  const manifest = read(file);
+  const manifest = readPackageJson(file);
   if (manifest.dependencies?.[sdk] ?? manifest.devDependencies?.[sdk]) return [];
-  const version = read(checkoutPath("package.json")).dependencies[sdk];
+  const version = String(readPackageJson(checkoutPath("package.json")).dependencies?.[sdk]);
   for (const key of lock === join(dirname(file), "yarn.lock")
-    ? ["dependencies", "resolutions"]
-    : ["dependencies"])
+    ? (["dependencies", "resolutions"] as const)
+    : (["dependencies"] as const))
     manifest[key] = { [sdk]: version, ...manifest[key] };
   writeFileSync(file, `${JSON.stringify(manifest, undefined, 2)}\n`);
   return [`Added ${sdk} ${version} to ${relative(".", file)}. Install it now: ${install}`];
@@ -60,7 +60,7 @@ export function projectFiles(directory: string): NewFiles {
     );
   const manifest = nearest(folder, ["package.json"]);
   // Pulumi chooses between `import` and `require` by this field, whatever the file's extension is.
-  const isModule = manifest !== undefined && JSON.parse(readFileSync(manifest, "utf8")).type === "module";
+  const isModule = manifest !== undefined && readPackageJson(manifest).type === "module";
   const main = existsSync(join(folder, "index.js")) ? "network.js" : "index.js";
   const files = {
     "Pulumi.yaml": [

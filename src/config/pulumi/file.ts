@@ -1,5 +1,8 @@
-import type { Finding } from "../findings.js";
-import { parseOnce, readText } from "../yaml/yaml-file.js";
+import { FileError, tryFile } from "../../files/file-error.js";
+import { parseJson } from "../../files/json.js";
+import { readText } from "../../files/read.js";
+import { type Finding, fileFinding } from "../findings.js";
+import { parseOnce } from "../yaml/yaml-file.js";
 import { rejectedTab } from "../yaml/yaml-portable.js";
 
 /** A project file or a stack file. */
@@ -15,10 +18,16 @@ export type PulumiFile =
 
 /** Reads a file in the format of its extension. @param shown the file name to use in findings */
 export function readPulumiFile(path: string, shown: string): PulumiFile {
-  const read = readText(path, shown);
-  if (!read.ok) return read;
-  const { text } = read;
-  if (path.endsWith(".json")) return parseJson(text, shown);
+  const read = tryFile(() => {
+    const text = readText(path);
+    return path.endsWith(".json")
+      ? { ok: true as const, value: parseJson(text), text, findings: [] }
+      : parseYaml(text, shown);
+  });
+  return read instanceof FileError ? { ok: false, findings: [fileFinding(shown, read)] } : read;
+}
+
+function parseYaml(text: string, shown: string): PulumiFile {
   const content = parseOnce(text, shown);
   if (!content.ok) return content;
   const line = rejectedTab(text);
@@ -30,19 +39,4 @@ export function readPulumiFile(path: string, shown: string): PulumiFile {
     remedy: "remove the tab, or replace it with spaces",
   };
   return { ...content, text, findings: line === undefined ? [] : [tab] };
-}
-
-function parseJson(text: string, path: string): PulumiFile {
-  try {
-    return { ok: true, value: JSON.parse(text.replace(/^\ufeff/, "")), text, findings: [] };
-  } catch (error) {
-    // The parser's message quotes the source, which may contain a password.
-    const offset = /position (\d+)/.exec(String(error))?.[1];
-    const line = offset === undefined ? "" : `:${text.slice(0, Number(offset)).split("\n").length}`;
-    const problem = {
-      message: "not valid JSON",
-      remedy: "correct the file; JSON has no comments or trailing commas",
-    };
-    return { ok: false, findings: [{ path: path + line, rule: "yaml", severity: "error", ...problem }] };
-  }
 }

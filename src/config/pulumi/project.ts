@@ -2,6 +2,7 @@
 import { readFileSync, statSync } from "node:fs";
 import { dirname, extname, join, resolve } from "node:path";
 import { parse } from "yaml";
+import { readText } from "../../files/read.js";
 import { isMap } from "../is-map.js";
 import { type PulumiFile, readPulumiFile } from "./file.js";
 
@@ -71,7 +72,7 @@ export function readProject(directory: string): PulumiProject | undefined {
 /** Pulumi accepts YAML that a stack file must not have, and that must not keep a command from finding the project. */
 function parsedLeniently(file: string): unknown {
   try {
-    return parse(readFileSync(file, "utf8"), { logLevel: "error", merge: true });
+    return parse(readText(file), { logLevel: "error", merge: true });
   } catch {
     return undefined;
   }

@@ -3,8 +3,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parse } from "yaml";
+import { maxFileBytes } from "../../files/read.js";
 import { readStackFile } from "../stack-file.js";
-import { maxFileBytes, parseYaml, readYaml } from "./yaml-file.js";
+import { parseYaml, readYaml } from "./yaml-file.js";
 
 let directory = "";
 beforeAll(() => {
@@ -69,7 +70,7 @@ test.each([
 
 test.each([
   ["too large", " ".repeat(maxFileBytes + 1), "too-large"],
-  ["not UTF-8", Buffer.from([0x61, 0x3a, 0x20, 0xff]), "yaml"],
+  ["not UTF-8", Buffer.from([0x61, 0x3a, 0x20, 0xff]), "file"],
 ])("a file that is %s is rejected without parsing", (_, content, rule) => {
   const path = join(directory, "file.yaml");
   writeFileSync(path, content);
@@ -83,7 +84,7 @@ test("a device file with endless content is read only up to the size limit", () 
 test("a directory is rejected", () => {
   expect(readYaml(directory, "f")).toMatchObject({
     ok: false,
-    findings: [{ path: "f", rule: "file", found: "the path is a directory" }],
+    findings: [{ path: "f", rule: "file", message: expect.stringContaining("directory") }],
   });
 });
 

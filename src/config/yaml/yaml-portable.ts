@@ -1,4 +1,5 @@
 import { type Document, isAlias, isPair, isScalar, type Node, parseDocument, type Scalar, visit } from "yaml";
+import { lookalikeIn } from "./yaml-lookalikes.js";
 import type { YamlProblem } from "./yaml-nodes.js";
 
 /*
@@ -37,8 +38,11 @@ export function unportableInput(text: string, document: Document): YamlProblem[]
       const inFlow = path.some((above) => "flow" in above && above.flow === true);
       const plain = isScalar(node) && node.type === "PLAIN" ? node : undefined;
       const source = plain?.source ?? "";
+      const [start = 0, end = 0] = node.range ?? [];
+      const typed = plain && lookalikeIn(text, start, end);
+      if (typed) problems.push(typed);
       report(
-        node.range?.[0] ?? 0,
+        start,
         propertyProblem(node) ??
           escapeProblem(text, node) ??
           (inFlow && /\?|^:/.test(source)

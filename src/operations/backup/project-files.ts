@@ -10,6 +10,7 @@ import { metaOf, schemaAt } from "../../config/schema-walk.js";
 import { commonAncestor } from "../../config/source-files.js";
 import { readYaml } from "../../config/yaml/yaml-file.js";
 import { requiredImages } from "../../topology/plan/images/sources.js";
+import { readPackageJson } from "../stack/package-json.js";
 import { programFolderOf } from "../stack/project.js";
 import type { StackRef } from "../stack/stack-ref.js";
 import type { Manifest } from "./catalog.js";
@@ -138,7 +139,8 @@ const readIfPresent = (path: string) => (existsSync(path) ? readFileSync(path, "
 
 /** Returns the package archives that package.json or npm's lock file pins by path. No registry has them. */
 function localPackages(folder: string): string[] {
-  const { dependencies, devDependencies } = JSON.parse(readIfPresent(join(folder, "package.json")) || "{}");
+  const manifest = join(folder, "package.json");
+  const { dependencies, devDependencies } = existsSync(manifest) ? readPackageJson(manifest) : {};
   const lock = readIfPresent(join(folder, "package-lock.json"));
   const sources = [
     ...Object.values<string>({ ...dependencies, ...devDependencies }),

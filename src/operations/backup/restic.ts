@@ -1,13 +1,13 @@
 /** Runs restic on the operator's machine and beside volumes. Secrets reach it in its environment, never as arguments. */
 
 import { scryptSync } from "node:crypto";
-import { readFileSync } from "node:fs";
 import { mkdtempDisposable, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, posix, resolve } from "node:path";
 import { z } from "zod";
 import { parseJsonFields } from "../../actions/records/lease-scripts.js";
 import { type BackupSettings, backup } from "../../config/backup-schema.js";
+import { readText } from "../../files/read.js";
 import { noLimit, scaled } from "../../runtime/limits.js";
 import { lastLines, type ProcessResult, type RunOptions, tryRun } from "../../runtime/process.js";
 import { outputOf } from "../../runtime/shell.js";
@@ -20,7 +20,7 @@ import type { PlannedService, PlannedVolume } from "../../topology/plan/model/se
 import { sidecarsOf } from "../../topology/plan/sidecars.js";
 import { persistentVolumes } from "../../topology/rules/data-volume.js";
 import type { CommandContext } from "../command-context.js";
-import { RemediableError, UsageError } from "../errors.js";
+import { fromFile, RemediableError, UsageError } from "../errors.js";
 import { programFolderOf, readSettings } from "../stack/project.js";
 import { callBackend } from "../stack/pulumi.js";
 import type { StackRef } from "../stack/stack-ref.js";
@@ -81,9 +81,9 @@ export class Repository {
   invocation(directory: string) {
     const { caFile, key, hostKey } = this.#settings;
     const files = {
-      ...(caFile && { "ca.pem": readFileSync(caFile, "utf8") }),
-      // OpenSSH rejects a key without a final newline, which `pulumi config set` removes.
-      ...(key && { key: `${key.trim()}\n` }),
+      ...(caFile && { "ca.pem": fromFile(caFile, () => readText(caFile)) }),
+      // OpenSSH rejects a key with CRLF, or without the final newline that `pulumi config set` removes.
+      ...(key && { key: `${key.trim().replaceAll("\r", "")}\n` }),
       ...(hostKey && { known_hosts: `backup ${hostKey}\n` }),
     };
     const ssh = [

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { Option } from "commander";
 import { writePublicFile } from "../../artifacts/exchanged-file.js";
-import { InvalidFileError, kindOf, maxExchangedBytes, type Sealed } from "../../protocols/exchange.js";
+import { kindOf, maxExchangedBytes, type Sealed } from "../../protocols/exchange.js";
 import { UsageError } from "../errors.js";
 import type { Change, Outcome } from "../outcome.js";
 import { requireReplaceable } from "../output-file.js";
@@ -28,16 +28,6 @@ export function newCopyPath(stackRef: StackRef, name: string): string {
 
 /** Returns the text of an exchanged JSON file. */
 export const sealedText = (file: Sealed<object>): string => `${JSON.stringify(file, null, 2)}\n`;
-
-/** Runs `read`, and names the file if it is invalid. @throws UsageError */
-export function fromFile<T>(path: string, read: () => T): T {
-  try {
-    return read();
-  } catch (error) {
-    if (!(error instanceof InvalidFileError)) throw error;
-    throw new UsageError(`${path}: ${error.message}; nothing was changed. Ask its sender for a new file`);
-  }
-}
 
 /** Returns the outcome of a command that writes a file for another owner. @param subject e.g. `the bundle of Org1` */
 export function exportOutcome(subject: string, path: string, file: Sealed<object>): Outcome {

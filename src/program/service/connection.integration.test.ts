@@ -153,7 +153,7 @@ describe("a key file", () => {
   });
 
   test.each([
-    { what: "is missing", keyFile: () => join(folder, "none"), message: /cannot be read .*ENOENT/ },
+    { what: "is missing", keyFile: () => join(folder, "none"), message: /cannot be read .no such file/ },
     { what: "others can read", keyFile: () => file("key", key.private, 0o644), message: /Run: chmod 600 / },
     { what: "holds a public key", keyFile: () => file("key", key.public), message: /without \.pub/ },
     { what: "is not authorised", keyFile: () => file("key", newKey().private), message: /tried keyFile / },

@@ -8,6 +8,8 @@ import { homedir } from "node:os";
 import { delimiter, dirname, join, resolve } from "node:path";
 import { KubeConfig } from "@kubernetes/client-node";
 import { parseDocument } from "yaml";
+import { FileError, tryFile } from "../../files/file-error.js";
+import { readText } from "../../files/read.js";
 import { CredentialPlugin, type ExecConfig } from "./credential-plugin.js";
 import { ClusterError } from "./errors.js";
 
@@ -113,7 +115,7 @@ export function loadContext(name: string): Connection {
     async applyAuthentication(_user, options) {
       const issued = await plugin?.credential();
       // The file is read for each request, because projected tokens are rotated.
-      const token = issued?.token ?? (tokenFile ? readFileSync(tokenFile, "utf8").trim() : user.token);
+      const token = issued?.token ?? (tokenFile ? readToken(tokenFile) : user.token);
       if (issued?.clientCertificateData)
         Object.assign(options, { cert: issued.clientCertificateData, key: issued.clientKeyData });
       Object.assign(
@@ -126,15 +128,21 @@ export function loadContext(name: string): Connection {
   return { config, plugin };
 }
 
+/** A cluster with its certificates takes about 6 KiB. */
+export const maxKubeconfigBytes = 16 * 1024 ** 2;
+
+function readToken(path: string): string {
+  const text = tryFile(() => readText(path));
+  if (text instanceof FileError) throw new ClusterError(`tokenFile ${path}: ${text.message}. ${text.advice}`);
+  return text.trim();
+}
+
 /** Returns no file if the path does not exist. */
 function readKubeconfig(path: string): KubeconfigFile[] {
-  let text: string;
-  try {
-    text = readFileSync(path, "utf8");
-  } catch (error) {
-    const { code } = error as NodeJS.ErrnoException;
-    if (code === "ENOENT") return [];
-    throw new ClusterError(`${path} cannot be read: ${code}`);
+  const text = tryFile(() => readText(path, maxKubeconfigBytes));
+  if (text instanceof FileError) {
+    if (text.reason === "missing") return [];
+    throw new ClusterError(`${path}: ${text.message}. ${text.advice}`);
   }
   const document = parseDocument(text, { merge: true, uniqueKeys: false, logLevel: "silent" });
   const [error] = document.errors;

@@ -1,11 +1,13 @@
 /** The parts of an SSH target that refer to the operator's machine: the key file and the proxy command. */
 import { spawn } from "node:child_process";
-import { readFile, stat } from "node:fs/promises";
+import { stat } from "node:fs/promises";
 import { userInfo } from "node:os";
 import { resolve } from "node:path";
 import { Duplex } from "node:stream";
+import { FileError, tryFile } from "../../files/file-error.js";
+import { readBytes } from "../../files/read.js";
 import { lastLines } from "../process.js";
-import { messageOf, SshError } from "./errors.js";
+import { SshError } from "./errors.js";
 import { quote } from "./quote.js";
 import { describeTarget, type SshTarget } from "./target.js";
 
@@ -57,13 +59,31 @@ export async function readKeyFile(target: SshTarget, keyFile: string): Promise<s
       return value;
     });
   const path = inProject(expanded);
-  const [{ mode, uid }, key] = await Promise.all([stat(path), readFile(path, "utf8")]).catch((error) => {
-    throw refuse(`cannot be read (${messageOf(error)}). Create the file, or correct keyFile`);
-  });
+  const bytes = tryFile(() => readBytes(path));
+  if (bytes instanceof FileError)
+    throw refuse(`${bytes.message.replace("the file ", "")}. Create the file, or correct keyFile`);
+  const { mode, uid } = await stat(path);
   if (uid === process.getuid?.() && (mode & 0o077) !== 0)
     throw refuse(`is accessible by other users, so OpenSSH ignores it. Run: chmod 600 ${quote(path)}`);
-  return key;
+  const key = bytes.toString("latin1");
+  const flaw = keyFlaws.find(([pattern]) => pattern.test(key))?.[1];
+  if (flaw === undefined) return key;
+  // In place, so that the file keeps its mode.
+  const lines = `LC_ALL=C tr -cd '\\n -~' < ${quote(path)} | awk 'NF { $1 = $1; print }'`;
+  const repair = `key=$(${lines}) && echo "$key" > ${quote(path)}`;
+  throw refuse(`${flaw}, so OpenSSH rejects it. Run: ${repair}`);
 }
+
+/** What OpenSSH rejects although ssh2 accepts it or gives no cause. Keys in PEM format are read by OpenSSL, which is lenient. */
+const keyFlaws = [
+  [/^(\xff\xfe|\xfe\xff)/, "is in UTF-16"],
+  [/^\xef\xbb\xbf-+BEGIN OPENSSH/, "starts with a byte order mark"],
+  [/^\s*\n-+BEGIN OPENSSH/, "starts with an empty line"],
+  [/OPENSSH PRIVATE KEY-+\r/, "has Windows line endings"],
+  [/^[ \t]+-+BEGIN /m, "is indented"],
+  [/OPENSSH PRIVATE KEY-+[ \t]/, "has spaces at the end of a line"],
+  [/END OPENSSH PRIVATE KEY-+$/, "has no newline at its end"],
+] as const;
 
 /** A running proxy command. */
 export interface ProxyProcess {

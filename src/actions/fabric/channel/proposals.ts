@@ -2,6 +2,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { readExchangedFile, writePublicFile } from "../../../artifacts/exchanged-file.js";
+import { FileError } from "../../../files/file-error.js";
 import { InvalidFileError } from "../../../protocols/exchange.js";
 import {
   proposalBytes,
@@ -40,7 +41,7 @@ export function withStoredSignatures(proposal: UpdateProposal, file: string): Up
       return stored;
     throw new InvalidFileError("it is not the update that this stack proposed");
   } catch (error) {
-    if (!(error instanceof InvalidFileError)) throw error;
+    if (!(error instanceof FileError)) throw error;
     throw new Error(`${file}: ${error.message}. Delete the file, and run the command again`);
   }
 }

@@ -1,3 +1,4 @@
+import { undecodedLine } from "../../../topology/wefe/plan/package/text.js";
 import { type InterpolationProblem, interpolate, type Lookup } from "./interpolate.js";
 import type { VariableSource } from "./variable.js";
 
@@ -7,8 +8,9 @@ export interface EnvFile {
   readonly problems: readonly EnvFileProblem[];
 }
 
-/** A syntax error, or a reference to an unset variable. */
+/** A syntax error, a value that is not UTF-8, or a reference to an unset variable. */
 export type EnvFileProblem =
+  | { readonly kind: "encoding"; readonly line: number }
   | { readonly kind: "syntax"; readonly line: number; readonly message: string }
   | {
       readonly kind: "variable";
@@ -45,8 +47,13 @@ export function parseEnvFile(text: string, outside: Lookup, format: EnvFormat = 
       if (value !== undefined) values[key] = value;
       continue;
     }
+    const set = (written: string, value = written) => {
+      values[key] = value;
+      const undecoded = undecodedLine(written);
+      if (undecoded >= 0) problems.push({ kind: "encoding", line: number + undecoded });
+    };
     if (format === "raw") {
-      values[key] = line.slice(line.indexOf(sign) + 1);
+      set(line.slice(line.indexOf(sign) + 1));
       continue;
     }
     const quote = /^["']/.exec(rest)?.[0];
@@ -59,12 +66,12 @@ export function parseEnvFile(text: string, outside: Lookup, format: EnvFormat = 
       problems.push({ kind: "syntax", line: number, message: `missing closing ${quote}` });
       continue;
     }
-    if (quote === "'") values[key] = written.slice(1, end).replaceAll("\\'", "'");
+    if (quote === "'") set(written.slice(1, end).replaceAll("\\'", "'"));
     else {
       const plain =
         quote === undefined ? (written.split(" #")[0] ?? "").trimEnd() : unescaped(written.slice(1, end));
       const result = interpolate(plain, lookup);
-      values[key] = result.text;
+      set(plain, result.text);
       const place = { line: number, written: { key, text: plain } };
       problems.push(...result.problems.map((problem) => ({ kind: "variable" as const, ...place, problem })));
     }

@@ -1,6 +1,7 @@
 import { posix } from "node:path";
 import type { Finding } from "../../../config/findings.js";
 import { keyFinding } from "../../../topology/wefe/plan/package/findings.js";
+import { notUtf8, readPackageText } from "../../../topology/wefe/plan/package/text.js";
 import type { PackageFiles, SourceLocation } from "../../../topology/wefe/plan/package/types.js";
 import type { Cursor } from "./cursor.js";
 import { type EnvFormat, parseEnvFile } from "./env-file.js";
@@ -14,7 +15,7 @@ import { describeVariableProblem } from "./variable.js";
 export function readEnvironment(
   environment: Cursor | undefined,
   envFile: Cursor | undefined,
-  files: Pick<PackageFiles, "text">,
+  files: Pick<PackageFiles, "entries" | "text">,
   lookup: Lookup,
 ): Record<string, string> {
   const own = new Map<string, string | undefined>();
@@ -65,37 +66,38 @@ function envFilesOf(cursor: Cursor | undefined): EnvFileItem[] {
 
 function readEnvFile(
   { cursor, path, required, format }: EnvFileItem,
-  files: Pick<PackageFiles, "text">,
+  files: Pick<PackageFiles, "entries" | "text">,
   lookup: Lookup,
 ): Readonly<Record<string, string>> {
   const file = resolveInPackage(cursor.at, path);
-  const text = file === undefined ? undefined : files.text(file);
-  if (file === undefined || text === undefined) {
-    if (required) reportMissingFile(cursor, path);
-    return {};
-  }
-  const { values, findings } = readVariables(file, text, lookup, format);
+  const read = file === undefined ? undefined : readVariables(files, file, lookup, format);
+  if (read === undefined && required) reportMissingFile(cursor, path);
+  const { values = {}, findings = [] } = read ?? {};
   cursor.findings.push(...findings);
   return values;
 }
 
-/** Parses the variables of a package's `.env` file, with findings by line. */
+/** Reads the variables of a package's env file, with findings by line. Undefined if there is no such file. */
 export function readVariables(
+  files: Pick<PackageFiles, "entries" | "text">,
   file: string,
-  text: string,
   lookup: Lookup,
   format: EnvFormat = "compose",
-): { values: Readonly<Record<string, string>>; findings: Finding[] } {
+): { values: Readonly<Record<string, string>>; findings: Finding[] } | undefined {
+  const { text, finding } = readPackageText(files, file);
+  if (text === undefined) return finding && { values: {}, findings: [finding] };
   const { values, problems } = parseEnvFile(text, lookup, format);
   const findings = problems.map((one) =>
-    keyFinding(
-      "compose-variable",
-      { file, line: one.line },
-      "",
-      one.kind === "syntax"
-        ? { message: `the line cannot be read: ${one.message}`, remedy: "write NAME=value" }
-        : describeVariableProblem(one.problem, file, one.written),
-    ),
+    one.kind === "encoding"
+      ? notUtf8({ file, line: one.line })
+      : keyFinding(
+          "compose-variable",
+          { file, line: one.line },
+          "",
+          one.kind === "syntax"
+            ? { message: `the line cannot be read: ${one.message}`, remedy: "write NAME=value" }
+            : describeVariableProblem(one.problem, file, one.written),
+        ),
   );
   return { values, findings };
 }

@@ -12,6 +12,7 @@ import {
 } from "yaml";
 import type { Finding } from "../../../config/findings.js";
 import { keyFinding } from "../../../topology/wefe/plan/package/findings.js";
+import { notUtf8, undecodedLine } from "../../../topology/wefe/plan/package/text.js";
 import type { SourceLocation } from "../../../topology/wefe/plan/package/types.js";
 import { yamlProblem } from "../../../topology/wefe/plan/package/yaml-problem.js";
 import type { VariableSource } from "./variable.js";
@@ -135,6 +136,7 @@ class YamlLocator {
 
   #scalar({ value, source = "" }: Scalar, key: string, at: SourceLocation): Located {
     if (typeof value === "string") {
+      if (undecodedLine(value) >= 0) this.findings.push(notUtf8(at));
       const text = this.substitute({ key, text: value }, at);
       return { kind: "scalar", value: text, text, at };
     }
@@ -156,6 +158,7 @@ class YamlLocator {
       const node = key as Node;
       const name = isScalar(node) ? String(node.source ?? node.value) : undefined;
       const at = this.lineAt(node.range?.[0] ?? 0);
+      if (undecodedLine(name ?? "") >= 0) this.findings.push(notUtf8(at));
       if (name === undefined) this.#refuse(at, "the key is not a string", "use a string as the key");
       else if (name === "<<")
         // If several maps are merged, the first takes precedence (YAML merge key, 2005).

@@ -1,8 +1,14 @@
 import { posix } from "node:path";
 import type { Finding } from "../../../config/findings.js";
 import { byName } from "../../../topology/plan/names.js";
-import { composeFileNames, within, withoutSlash } from "../../../topology/wefe/plan/package/entries.js";
+import {
+  composeFileNames,
+  entryAt,
+  within,
+  withoutSlash,
+} from "../../../topology/wefe/plan/package/entries.js";
 import { fileFinding, keyFinding } from "../../../topology/wefe/plan/package/findings.js";
+import { readPackageText } from "../../../topology/wefe/plan/package/text.js";
 import type {
   PackageFiles,
   SourceLocation,
@@ -150,7 +156,7 @@ class PackageReader {
     const { path } = item.value.kind === "map" ? item.mappedKeys("include[]") : { path: item };
     for (const written of path?.texts() ?? []) {
       const file = resolveInPackage(item.at, written);
-      if (file !== undefined && this.#files.text(file) !== undefined) this.#readFile(file);
+      if (file !== undefined && entryAt(this.#files, file)?.kind === "file") this.#readFile(file);
       else reportMissingFile(item, written);
     }
   }
@@ -163,7 +169,8 @@ class PackageReader {
 
   #locate(file: string): Located | undefined {
     if (this.#located.has(file)) return this.#located.get(file);
-    const text = this.#files.text(file);
+    const { text, finding } = readPackageText(this.#files, file);
+    if (finding) this.#findings.push(finding);
     const folder = folderOf(file);
     const { value, findings } = locateYaml(file, text ?? "", (written, at) => {
       const { text: result, problems } = interpolate(written.text, this.#lookupIn(folder));
@@ -187,9 +194,7 @@ class PackageReader {
     if (known !== undefined) return known;
     const given: Lookup = (name) => this.#reading.variables?.[name];
     const above: Lookup = folder === "" ? given : this.#lookupIn("");
-    const file = posix.join(folder, ".env");
-    const text = this.#files.text(file);
-    const read = text === undefined ? undefined : readVariables(file, text, above);
+    const read = readVariables(this.#files, posix.join(folder, ".env"), above);
     this.#findings.push(...(read?.findings ?? []));
     const lookup: Lookup = (name) => given(name) ?? read?.values[name] ?? above(name);
     this.#lookups.set(folder, lookup);

@@ -4,6 +4,8 @@ import intersects from "semver/ranges/intersects.js";
 import validRange from "semver/ranges/valid.js";
 import { parseDocument } from "yaml";
 import { z } from "zod";
+import { FileError } from "../../../files/file-error.js";
+import { parseJson } from "../../../files/json.js";
 import { readText } from "../../project-files.js";
 import {
   captures,
@@ -34,14 +36,14 @@ const packageJson = z.object({
 function packageIn(tree: SourceTree, directory: string) {
   const file = join(directory, "package.json");
   try {
-    return packageJson.parse(JSON.parse(readText(file) || "{}"));
-  } catch {
+    return packageJson.parse(parseJson(readText(file) || "{}", { duplicateKeys: "last" }));
+  } catch (error) {
     const found = tree.show(file);
     throw new SourceError({
-      message: "the file is invalid",
+      message: error instanceof FileError ? error.message : "the file is invalid",
       found,
       allowed: "a JSON object",
-      remedy: "correct the file",
+      remedy: error instanceof FileError ? error.remedy : "correct the file",
     });
   }
 }

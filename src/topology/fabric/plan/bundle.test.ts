@@ -2,7 +2,8 @@ import { generateKeyPairSync } from "node:crypto";
 import { expect, test } from "vitest";
 import { asPartner, bundleText, invitationText } from "../../../../test/support/protocols/blocks/bundles.js";
 import { organization, raftChannel } from "../../../../test/support/protocols/blocks/network.js";
-import { InvalidFileError, requireUnexpired } from "../../../protocols/exchange.js";
+import { FileError } from "../../../files/file-error.js";
+import { requireUnexpired } from "../../../protocols/exchange.js";
 import { channelRoot, type Genesis } from "../../../protocols/fabric/blocks/index.js";
 import { mspConfig } from "../../../protocols/fabric/blocks/msp.js";
 import { irremovableOwners } from "../../../protocols/fabric/blocks/partners.js";
@@ -18,9 +19,9 @@ test("a bundle gives the same MSP as the organisation's own stack", () => {
   expect(asPartner(org5).msp).toBe(Buffer.from(mspConfig(org5).serializeBinary()).toString("base64"));
 });
 
-test("a byte order mark and other whitespace do not change a bundle's fingerprint", () => {
+test("whitespace does not change a bundle's fingerprint", () => {
   const text = bundleText(org5);
-  const reformatted = `\uFEFF${JSON.stringify(JSON.parse(text), null, 4).replaceAll("\n", "\r\n")}`;
+  const reformatted = JSON.stringify(JSON.parse(text), null, 4).replaceAll("\n", "\r\n");
   expect(readBundle(reformatted).fingerprint).toBe(readBundle(text).fingerprint);
 });
 
@@ -60,7 +61,7 @@ test.each([
     "not one of its nodes",
   ],
 ])("a bundle with %s is refused", (_title, text, reason) => {
-  expect(() => readBundle(text)).toThrow(InvalidFileError);
+  expect(() => readBundle(text)).toThrow(FileError);
   expect(() => readBundle(text)).toThrow(reason);
 });
 

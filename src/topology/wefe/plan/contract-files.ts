@@ -6,6 +6,7 @@ import { byName } from "../../plan/names.js";
 import { unionContracts } from "./contracts.js";
 import { settingFinding } from "./findings.js";
 import { entryAt } from "./package/entries.js";
+import { notUtf8, readPackageText, undecodedLine } from "./package/text.js";
 import type { PackageEntry, PackageFiles } from "./package/types.js";
 import type { VendorPackage } from "./types.js";
 
@@ -35,7 +36,8 @@ export function findContracts(files: PackageFiles, names: readonly string[]): Co
   const found = new Map<string, SourceText & { readonly from: string }>();
   const findings: Finding[] = [];
   const add = (path: string, from: string): void => {
-    const text = files.text(from);
+    const { text, finding } = readPackageText(files, from);
+    if (finding) findings.push(finding);
     const known = found.get(path);
     if (text === undefined || known?.text === text) return;
     if (known) {
@@ -43,12 +45,14 @@ export function findContracts(files: PackageFiles, names: readonly string[]): Co
       return;
     }
     found.set(path, { path, text, from });
+    const undecoded = undecodedLine(withoutComments(text));
+    if (undecoded >= 0) findings.push(notUtf8({ file: from, line: undecoded + 1 }));
     for (const written of importsOf(text)) {
       const target = posix.join(posix.dirname(path), written);
       const source = posix.join(posix.dirname(from), written);
       if (!/^\.\.?\//.test(written) || target.startsWith(".."))
         findings.push(importOutsideDirectory(from, written));
-      else if (files.text(source) === undefined) findings.push(missingImport(from, written, source));
+      else if (entryAt(files, source)?.kind !== "file") findings.push(missingImport(from, written, source));
       else add(target, source);
     }
   };
@@ -130,6 +134,12 @@ export function importsOf(source: string): string[] {
 const comment = String.raw`\/\/[^\n\r]*|\/\*[\s\S]*?\*\/`;
 const text = String.raw`"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'`;
 const imported = String.raw`\bimport\b(?:[^"';/]|${comment})*?(?<quote>["'])(?<path>[^"'\n]*)\k<quote>`;
+
+/** Removes the comments of a source, and keeps its line breaks. */
+const withoutComments = (source: string) =>
+  source.replace(new RegExp(`${comment}|${text}`, "g"), (one) =>
+    one.startsWith("/") ? one.replace(/.+/g, "") : one,
+  );
 
 /** Matches import statements. It also matches comments and string literals, so that imports inside them are skipped. */
 const statements = new RegExp(`${comment}|${imported}|${text}`, "g");

@@ -304,7 +304,7 @@ describe("package validation", () => {
     const spoil = edited(unionProperties, (text) => `# first\n# \ufffd\ufffd\n${text}`);
     const { findings } = await planOf(wefeStack(), spoil);
     expect(findings).toMatchObject([
-      { path: `wefe.package: ${unionProperties}:2`, rule: "overlay-encoding", severity: "error" },
+      { path: `wefe.package: ${unionProperties}:2`, rule: "package-text", severity: "error" },
     ]);
   });
 

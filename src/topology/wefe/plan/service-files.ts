@@ -6,8 +6,8 @@ import { byName } from "../../plan/names.js";
 import { addressesFor, type FederationAddresses } from "./addresses.js";
 import { serviceFinding } from "./findings.js";
 import { entriesBelow, entryAt } from "./package/entries.js";
-import { keyFinding } from "./package/findings.js";
 import { packageRoot } from "./package/root.js";
+import { notUtf8, undecodedLine } from "./package/text.js";
 import type { PackageFiles, VendorMount, VendorService } from "./package/types.js";
 import { chainProperties, type SdkFiles, sdkFiles } from "./sdk-files.js";
 import { mountedAt, type ServicePlan } from "./service.js";
@@ -121,21 +121,11 @@ function configsOf(files: PackageFiles, one: SideService, where: FederationAddre
       configs.omittedMounts.push(...sdk.omittedMounts);
       configs.findings.push(...sdk.findings);
     }
-    if (text !== original && original.includes(undecoded)) configs.findings.push(notUtf8(file, original));
+    // Rewriting the file would corrupt its comments too.
+    const undecoded = text === original ? -1 : undecodedLine(original);
+    if (undecoded >= 0) configs.findings.push(notUtf8({ file, line: undecoded + 1 }));
   }
   return configs;
-}
-
-/** The character that replaces bytes that are not UTF-8. */
-const undecoded = "\ufffd";
-
-/** Reports a changed file that is not UTF-8, which rewriting would corrupt. Unchanged files may have any encoding. */
-function notUtf8(file: string, text: string): Finding {
-  const line = text.slice(0, text.indexOf(undecoded)).split("\n").length;
-  return keyFinding("overlay-encoding", { file, line }, "", {
-    message: "is not UTF-8, so setting a value would corrupt the file",
-    remedy: "convert the file in the package to UTF-8, e.g. for Chinese comments: iconv -f GB18030 -t UTF-8",
-  });
 }
 
 /** Returns the file's mode in the package. A file that only its owner may read stays private. */

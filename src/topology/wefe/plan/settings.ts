@@ -3,6 +3,7 @@ import { overlayNginx } from "./package/overlay/nginx.js";
 import { overlayProperties, readProperties } from "./package/overlay/properties.js";
 import type { Overlaid } from "./package/overlay/types.js";
 import { overlayYaml } from "./package/overlay/yaml.js";
+import { readPackageText } from "./package/text.js";
 import type { PackageFiles } from "./package/types.js";
 
 /** Addresses from which values in the package's files are derived. */
@@ -107,13 +108,13 @@ export interface OverlaidFile extends Overlaid {
 /** Returns a service's settings files with the address-dependent values filled in. */
 export function overlayService(
   service: string,
-  files: Pick<PackageFiles, "text">,
+  files: Pick<PackageFiles, "entries" | "text">,
   addresses: WefeAddresses,
 ): OverlaidFile[] {
   return wefeSettingsFiles
     .filter((one) => one.service === service)
     .map(({ file, overlay, source }) => {
-      const original = files.text(file);
+      const { text: original, finding: unusable } = readPackageText(files, file);
       if (original !== undefined)
         return {
           file,
@@ -123,10 +124,12 @@ export function overlayService(
           findings: [],
           ...overlay(file, original, addresses),
         };
-      const finding = fileFinding("overlay-place", file, {
-        message: `the package lacks this configuration file of ${service}`,
-        remedy: `check where this release stores it (${source})`,
-      });
+      const finding =
+        unusable ??
+        fileFinding("overlay-place", file, {
+          message: `the package lacks this configuration file of ${service}`,
+          remedy: `check where this release stores it (${source})`,
+        });
       return { file, original: "", text: "", changes: [], findings: [finding] };
     });
 }

@@ -30,6 +30,13 @@ export const packageRules = [
     source: "project rule: the package is extracted as root on the servers",
   },
   {
+    id: "package-text",
+    severity: "error",
+    holds:
+      "a Compose file, env file, contract or file that the stack modifies must be UTF-8 and at most 4 MiB. Comments may have any encoding, unless the stack modifies the file",
+    source: "project rule: a value in another encoding would be deployed as other text",
+  },
+  {
     id: "package-layout",
     severity: "error",
     holds: "the package must have the layout of WeFe 3.8: SERVICE/docker-compose.yml",
@@ -140,12 +147,6 @@ export const packageRules = [
     severity: "warning",
     holds: "an overridden key must occur only once in the package's file",
     source: "java.util.Properties uses the last value of a duplicate key",
-  },
-  {
-    id: "overlay-encoding",
-    severity: "error",
-    holds: "package files that the stack modifies must be UTF-8",
-    source: "project rule: a file that cannot be decoded cannot be rewritten",
   },
   {
     id: "overlay-place",

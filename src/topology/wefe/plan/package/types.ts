@@ -38,7 +38,7 @@ export interface PackageFiles {
   readonly entries: ReadonlyMap<string, PackageEntry>;
   /** Checksum in hexadecimal: of the tar, or of the directory's listing. */
   readonly digest: string;
-  /** Returns a file's text, following links, or undefined if it does not exist. */
+  /** Returns a file's text, following links, or undefined if it is missing or too large. U+FFFD replaces bytes that are not UTF-8. */
   text(path: string): string | undefined;
 }
 

@@ -1,0 +1,29 @@
+import { FileError } from "../../files/file-error.js";
+import { jsonMembers } from "../../files/json.js";
+import { readText, readTextFrom } from "../../files/read.js";
+import { UsageError } from "../../operations/errors.js";
+
+/** The size limit of transient data: that of a peer's gRPC messages. */
+export const maxTransientBytes = 100 * 1024 ** 2;
+
+/**
+ * Reads transient data from a file, or for `-` from standard input. A chaincode may hash or store the bytes, so numbers
+ * and the order of keys stay as they are written.
+ * @throws UsageError that quotes neither the data nor the file's name, which may be the data itself
+ */
+export async function readTransient(file: string): Promise<Record<string, Uint8Array>> {
+  try {
+    const members = jsonMembers(
+      file === "-" ? await readTextFrom(process.stdin, maxTransientBytes) : readText(file, maxTransientBytes),
+    );
+    if (!members)
+      throw new FileError("it is not a JSON object", 'write one such as {"asset_properties": {"size": 5}}');
+    return Object.fromEntries(
+      [...members].map(([key, json]) => [key, Buffer.from(json.startsWith('"') ? JSON.parse(json) : json)]),
+    );
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error;
+    const advice = error.reason === "missing" ? "Name a JSON file, or - for standard input" : error.advice;
+    throw new UsageError(`--transient: ${error.message}. ${advice}`);
+  }
+}
