@@ -101,6 +101,7 @@ const plans = {
   "collection signed by c": planOf(
     collection("abc", { endorsementPolicy: { signaturePolicy: "OR('c.peer')" } }),
   ),
+  "c's own": planOf({ policy: "/Channel/Application/c/Endorsement" }),
   "no chaincode": planOf({}, { chaincodes: {} }),
   partner: {
     ...majority,
@@ -126,6 +127,8 @@ test.each([
   ["a and b", "up up down", "available"],
   ["a and b", "up down up", "unavailable"],
   ["channel's ANY", "down down up", "available"],
+  ["c's own", "down down up", "available"],
+  ["c's own", "up up down", "unavailable"],
   ["two copies", "up no-chaincode down", "available"],
   ["two copies", "up down down", "unavailable"],
   ["collection of a and b", "up down up", "unavailable"],

@@ -266,6 +266,8 @@ function policyOf(
   { invitation }: PlannedChannel,
 ): SignatureTree {
   const name = text.includes("(") ? undefined : text.replace(/^(\/Channel\/)?Application\//, "");
+  // An organisation's own policy, such as Org1MSP/Endorsement.
+  if (name?.includes("/")) return anyPeerOf(name.split("/", 1));
   if (name !== undefined && invitation)
     return new Map(Object.entries(invitation.policies)).get(name) ?? unsatisfiable;
   const written =

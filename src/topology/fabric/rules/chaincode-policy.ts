@@ -2,6 +2,7 @@ import type { FabricSettings } from "../../../config/fabric/schema.js";
 import type { Path } from "../../../config/findings.js";
 import { parseImplicitMeta } from "../../../protocols/fabric/blocks/policy/policy-text.js";
 import type { Rule } from "../../rules/rule.js";
+import { organizationPolicyNames } from "./channel-policies.js";
 import { signaturePolicyFindings, signersIn } from "./signature-policy.js";
 import { everyChaincode } from "./stack.js";
 
@@ -23,22 +24,27 @@ export const chaincodePolicy: Rule<FabricSettings> = {
   source: "Fabric source, msp/mspimpl.go: roles are determined only by NodeOUs",
   check(fabric, at) {
     return everyChaincode(fabric).flatMap(({ channel, policy, collections, path }) => {
+      const signers = signersIn(fabric, channel);
       const validate = (text: string, roles: readonly string[], ...keys: Path) =>
-        signaturePolicyFindings(text, { ...signersIn(fabric, channel), roles }, [...path, ...keys], at);
+        signaturePolicyFindings(text, { ...signers, roles }, [...path, ...keys], at);
       const named = [...defaultEndorsementPolicies, ...Object.keys(channel.policies)].map(
         (name) => `/Channel/Application/${name}`,
       );
       const validateOwn = () => {
         if (named.includes(policy) || (channel.invitation !== undefined && policy.startsWith("/Channel/")))
           return [];
-        if (!parseImplicitMeta(policy) && !/^[\w/]+$/.test(policy))
+        const [, mspId = "", name = ""] = /^\/Channel\/Application\/([^/]+)\/(\w+)$/.exec(policy) ?? [];
+        const isMember = signers.validated !== "all" || signers.mspIds.includes(mspId);
+        if (isMember && organizationPolicyNames.includes(name)) return [];
+        if (!parseImplicitMeta(policy) && !/^(\/|[\w/]+$)/.test(policy))
           return validate(policy, endorsing, "policy");
         const rule = channel.policies.Endorsement ?? "MAJORITY Endorsement";
+        const ofMembers = signers.mspIds.map((one) => `/Channel/Application/${one}/Endorsement`);
         return [
           at([...path, "policy"], {
             message: "not a signature policy or the path of a channel policy",
             found: policy,
-            allowed: `AND, OR and OutOf over 'MSP.role', or ${[...new Set(named)].join(", ")}`,
+            allowed: `AND, OR and OutOf over 'MSP.role', or ${[...new Set([...named, ...ofMembers])].join(", ")}`,
             remedy: `use a value such as "${named[0]}", which is ${rule} in this channel`,
           }),
         ];

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { fabricWith, pathsOf } from "../../../../test/support/topology/rules/stack.js";
+import { runRules } from "../../rules/rule.js";
 import { channelAccess, channelPolicies } from "./channel-policies.js";
 
 const mychannel = "channels.mychannel";
@@ -29,3 +30,13 @@ test.each([
   });
   expect(pathsOf(channelAccess, fabric)).toEqual(right ? [] : [`${mychannel}.acls["${resource}"]`]);
 });
+
+test.each(["lscc/ChaincodeExists", "lscc/GetInstantiatedChaincodes", "cscc/GetConfigTree"])(
+  "the ACL of %s is called obsolete, and no other permission is suggested",
+  (resource) => {
+    const fabric = fabricWith({ [`fabric.${mychannel}.acls`]: { [resource]: "Readers" } });
+    expect(runRules([channelAccess], fabric)).toMatchObject([
+      { message: expect.stringContaining("obsolete"), remedy: "remove the key" },
+    ]);
+  },
+);

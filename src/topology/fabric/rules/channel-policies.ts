@@ -6,7 +6,7 @@ import type { Rule } from "../../rules/rule.js";
 import { signaturePolicyFindings, signersIn } from "./signature-policy.js";
 
 /** Policies that every organisation of a channel has. */
-const organizationPolicyNames = ["Readers", "Writers", "Admins", "Endorsement"];
+export const organizationPolicyNames = ["Readers", "Writers", "Admins", "Endorsement"];
 
 /** Policies that every channel has. */
 const channelPolicyNames = [...organizationPolicyNames, "LifecycleEndorsement"];
@@ -29,6 +29,9 @@ const resources = [
   "gateway/CommitStatus",
   "gateway/ChaincodeEvents",
 ];
+
+/** Resources of older configtx.yaml files: those of the legacy lifecycle, and two that Fabric 2.5 does not have. */
+const obsoleteResource = /^lscc\/|^cscc\/(GetConfigTree|SimulateConfigTreeUpdate)$/;
 
 /** A channel's policies aggregate existing organisation policies, or name roles that can sign. */
 export const channelPolicies: Rule<FabricSettings> = {
@@ -70,6 +73,13 @@ export const channelAccess: Rule<FabricSettings> = {
       const known = [...new Set([...channelPolicyNames, ...Object.keys(policies)])];
       return Object.entries(acls).flatMap(([resource, policy]) => {
         const path = ["channels", name, "acls", resource];
+        if (obsoleteResource.test(resource))
+          return at(path, {
+            message: "this resource is obsolete, so its ACL would have no effect",
+            found: resource,
+            allowed: resources.join(", "),
+            remedy: "remove the key",
+          });
         const unknown = !resources.includes(resource);
         const short = policy.replace(/^\/Channel\/Application\//, "");
         if (!unknown && known.includes(short)) return [];
