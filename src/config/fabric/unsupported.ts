@@ -85,6 +85,11 @@ export const fabricUnsupported: readonly UnsupportedFeature[] = [
     remedy: "remove the key. For the CA and admin keys, set `signer` (docs/guides/signer.md)",
   },
   {
+    feature: "Idemix (anonymous credentials)",
+    paths: [`${organization}.mspType|idemix`, "fabric.ordering.organization.mspType"],
+    remedy: "remove the key; every organisation has an MSP with X.509 certificates",
+  },
+  {
     feature: "mutual TLS for clients",
     paths: [
       "fabric.clientAuthRequired|mutualTls",
