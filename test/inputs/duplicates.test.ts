@@ -1,4 +1,6 @@
 import { expect, test } from "vitest";
+import { valueAt } from "../../src/config/errors/issues.js";
+import type { Path } from "../../src/config/findings.js";
 import { errorsOf, example, keysOf, withValue } from "./examples.js";
 
 const org5 = "fabric.organizations.Org5";
@@ -17,4 +19,25 @@ test.each([
     example("dev"),
   );
   expect(errorsOf(raw).map((one) => one.rule)).toEqual([rule]);
+});
+
+test.each([
+  { stack: "kafka", remedy: "use a value such as { name: Orderer, mspId: OrdererMSP, domain: example.com }" },
+  { stack: "dev", remedy: "move fabric.ordering.orderers to fabric.organizations.Org1.orderers" },
+])("a peer organisation under `ordering` gives one error in $stack", ({ stack, remedy }) => {
+  const organization = keysOf("fabric.ordering.organization");
+  const orderers = keysOf("fabric.ordering.orderers");
+  const raw = withValue(example(stack), organization, { name: "Org1", domain: "org1.example.com" });
+  expect(errorsOf(raw)).toMatchObject([
+    { rule: "organization-twice", remedy: expect.stringContaining(remedy) },
+  ]);
+  const edits: [Path, unknown][] =
+    stack === "kafka"
+      ? [[organization, { name: "Orderer", mspId: "OrdererMSP", domain: "example.com" }]]
+      : [
+          [organization, undefined],
+          [orderers, undefined],
+          [keysOf("fabric.organizations.Org1.orderers"), valueAt(raw, orderers)],
+        ];
+  expect(errorsOf(edits.reduce((one, [path, value]) => withValue(one, path, value), raw))).toEqual([]);
 });

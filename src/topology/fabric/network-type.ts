@@ -56,6 +56,7 @@ import type { PlanWithFabric } from "./plan/types.js";
 import { hasFabric } from "./plan/types.js";
 import { publishedImage } from "./plan/versions.js";
 import { fabricRules } from "./rules/index.js";
+import { distinctOrganizations } from "./rules/names.js";
 import { issuedIn, storedOrganizations } from "./state/pki.js";
 import {
   channelBeingDeleted,
@@ -229,7 +230,7 @@ function nameSpaces(fabric: FabricSettings): Named[][] {
   const organizations = everyOrganization(fabric);
   return [
     clustersOf(fabric.ordering).flatMap(([role, members]) => named(["fabric", "ordering", role], members)),
-    organizations.map(({ name, path: [base = "", own = ""] }) => ({
+    distinctOrganizations(fabric).map(({ name, path: [base = "", own = ""] }) => ({
       name,
       path: ["fabric", base, own, ...(base === "ordering" ? ["name"] : [])],
     })),

@@ -50,6 +50,7 @@ import { pairedOverrides } from "./paired-settings.js";
 import { invitationUsable, partnerRules } from "./partners.js";
 import { anchorMissing, anchorUnknown, organizationPeers, stateDatabaseMixed } from "./peers.js";
 import { dataDirectoryOnCluster, explicitPortRequired, sharedServer } from "./placement.js";
+  organizationTwice,
 import { policySatisfiable } from "./policy-satisfiable.js";
 import { sourcePrivateFile } from "./private-files.js";
 import { raftFindings, raftRuleGroup } from "./raft.js";
@@ -90,6 +91,7 @@ const networkRules: readonly Rule<FabricSettings>[] = [
   channelPeers,
   channelName,
   channelPolicies,
+  organizationTwice,
   channelAccess,
   stateDatabaseMixed,
   chaincodePolicy,

@@ -1,4 +1,5 @@
 import type { FabricSettings } from "../../../config/fabric/schema.js";
+import { usesBrokers } from "../../../protocols/fabric/consensus-traits.js";
 import type { Plan } from "../../plan/model/plan.js";
 import { nodeName } from "../../plan/names.js";
 import { addressesOf } from "../../plan/placement/addresses.js";
@@ -211,9 +212,41 @@ function endpointsOf({ services, networks: { fabric } }: PlanWithFabric) {
   ];
 }
 
+/** Returns the peer organisation that `ordering.organization` repeats in two of name, MSP id and domain. */
+function repeatedAsOrdering(fabric: FabricSettings): WrittenOrganization | undefined {
+  if (!fabric.ordering.organization) return undefined;
+  const [ordering, ...others] = everyOrganization(fabric);
+  const fields = ["name", "mspId", "domain"] as const;
+  return others.find((one) => fields.filter((field) => one[field] === ordering?.[field]).length >= 2);
+}
+
+/** Returns the organisations that must differ from each other, without a repetition that has its own error. */
+export function distinctOrganizations(fabric: FabricSettings): WrittenOrganization[] {
+  return everyOrganization(fabric).slice(repeatedAsOrdering(fabric) ? 1 : 0);
+}
+
+export const organizationTwice: Rule<FabricSettings> = {
+  id: "organization-twice",
+  severity: "error",
+  holds: "`ordering.organization` must not also be an organisation with peers",
+  source: "project rule: each organisation is declared once",
+  check(fabric, at) {
+    const { name } = repeatedAsOrdering(fabric) ?? {};
+    if (name === undefined) return [];
+    return at(["ordering", "organization"], {
+      message: "this organisation is also declared with peers",
+      found: name,
+      allowed: "an organisation that runs only orderers",
+      remedy: usesBrokers(fabric.ordering)
+        ? "Kafka's orderers need an organisation of their own: use a value such as { name: Orderer, mspId: OrdererMSP, domain: example.com }"
+        : `remove the key, and move fabric.ordering.orderers to fabric.organizations.${name}.orderers`,
+    });
+  },
+};
+
 /** Returns every organisation that has the same value in this field as an earlier one, with that one's name. */
 function duplicates(fabric: FabricSettings, field: "mspId" | "domain") {
-  return repeated(everyOrganization(fabric), (one) => one[field]).flatMap(([first, ...others]) =>
+  return repeated(distinctOrganizations(fabric), (one) => one[field]).flatMap(([first, ...others]) =>
     others.map((one) => ({ value: one[field], path: [...one.path, field], owner: first?.name })),
   );
 }
