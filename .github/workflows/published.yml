@@ -6,7 +6,7 @@ on:
   schedule:
     - cron: "43 2 * * 0"
   pull_request:
-    paths: [src/config/default-images.json, package.json]
+    paths: [src/config/default-images.json, package.json, "assets/images/**"]
   workflow_dispatch:
 permissions:
   contents: read
@@ -32,3 +32,19 @@ jobs:
             --reporter=default --reporter=./dev/scripts/ci/reporter.ts --outputFile.json=.cache/report-e2e.json
       - name: fail if a stage was skipped
         run: node --import tsx dev/scripts/ci/main.ts .cache/report-e2e.json
+  dockerfiles:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    strategy:
+      matrix:
+        image: [mycc, fisco-console]
+        buildkit: ["0", "1"]
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - name: build a shipped Dockerfile
+        env:
+          DOCKER_BUILDKIT: ${{ matrix.buildkit }}
+          IMAGE: ${{ matrix.image }}
+        run: docker build --platform linux/amd64 "assets/images/$IMAGE"
