@@ -53,7 +53,7 @@ consortium:gate:InSync:
   orderer3.example.com-in-sync: e3bf40d831ebd6cb
   peer0.org1.example.com-in-sync: 2605a76e7e1f44d6
 consortium:gate:Preflight:
-  preflight: 41d3aecb5efb7062
+  preflight: c87705fbf1083de5
 consortium:gate:Ready:
   orderers-ready: 731cd1e32aad4202
   peers-Org1-ready: bdd1b8686b983c6b
@@ -82,9 +82,9 @@ consortium:server:HostsFile:
 docker:index/container:Container:
   bft-bar.org5.example.com: 5129b485bc13c5d5 spec e25bc55d008e08a6
   bft-foo27.org5.example.com: b4a64ef4229a9b6c spec 68ef48cda2317d8b
-  bft-mycc-23664-mychannel-bar.org5.example.com: 949c044381074ab8 spec becc927847a9ebf3
-  bft-mycc-23664-mychannel-foo27.org5.example.com: 9c5a56459109b832 spec 4067054ee0c61771
-  bft-mycc-23664-mychannel-peer0.org1.example.com: d19db404402915e1 spec abecdd1e30a1f491
+  bft-mycc-23664-mychannel-bar.org5.example.com: 226aa892eda8629b spec ac546844bc40c822
+  bft-mycc-23664-mychannel-foo27.org5.example.com: 512b91b3b37b1807 spec 729a69ec3151cc7c
+  bft-mycc-23664-mychannel-peer0.org1.example.com: 201c37392b21aa32 spec 2b5256c3c166d0c6
   bft-orderer0.example.com: b6487c7a174c23c1 spec 7008151b232e691e
   bft-orderer1.example.com: 602aea552d632bc8 spec 3acedf7db0818c50
   bft-orderer2.example.com: 4fdee44e9700c30a spec 3a4e9359e75882ff

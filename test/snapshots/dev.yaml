@@ -51,7 +51,7 @@ consortium:gate:InSync:
   orderer2.example.com-in-sync: e04213af6814b4c3
   peer0.org1.example.com-in-sync: 514e7002170aa5e3
 consortium:gate:Preflight:
-  preflight: 83c6262e6d00eb04
+  preflight: b5669bddad12d616
 consortium:gate:Ready:
   orderers-ready: db80c740c64d463b
   peers-Org1-ready: 0afdaa327b13e352
@@ -80,9 +80,9 @@ consortium:server:HostsFile:
 docker:index/container:Container:
   dev-bar.org5.example.com: 81b0311d4128ea78 spec 1019deb8fecd8212
   dev-foo27.org5.example.com: 63538b4088b0b6b0 spec 8f8ecfcd0c54244a
-  dev-mycc-23664-mychannel-bar.org5.example.com: c422ddaea6d4f9e4 spec 24cb23911b867b5a
-  dev-mycc-23664-mychannel-foo27.org5.example.com: 8e1e17dcb115be3b spec d2ffdd514a18d367
-  dev-mycc-23664-mychannel-peer0.org1.example.com: a8d1282c345a6d31 spec 1efc4ea07b756ead
+  dev-mycc-23664-mychannel-bar.org5.example.com: 3c9ad86d26cfed9b spec 0c6b8b3d94b83a0b
+  dev-mycc-23664-mychannel-foo27.org5.example.com: b85b968ed78b2f51 spec 416e0fcf8d7ba96f
+  dev-mycc-23664-mychannel-peer0.org1.example.com: 392bfd68aeb9f698 spec 884452661ec7ff5b
   dev-orderer0.example.com: 275c28e50e7351e2 spec 254ac85d21b6a47f
   dev-orderer1.example.com: 1e3a51af928ae031 spec fd9d3196e1424655
   dev-orderer2.example.com: 37d4c44f793bd529 spec 13801ae8e46168eb

@@ -72,7 +72,7 @@ consortium:gate:InSync:
   zookeeper2-in-sync: 622d611c44884bee
   zookeeper3-in-sync: 2a681581ceb5e16e
 consortium:gate:Preflight:
-  preflight: 9fcf7af6c218607f
+  preflight: 62034a901bad32a2
 consortium:gate:Ready:
   kafka-ready: 1402bbddeaf0712a
   orderers-ready: 55dca6d522c9b2de
@@ -102,9 +102,9 @@ docker:index/container:Container:
   kafka-kafka2: 8cb7c9fc19d6db07 spec 57c73665c9619ee7
   kafka-kafka3: 3e258f8c038ecafd spec dd7c5047e4233caa
   kafka-kafka4: 3f616d48caee4064 spec 3abf6696da413182
-  kafka-mycc-23664-mychannel-bar.org5.example.com: b51bdb5edc4d08a8 spec 38321d1904c6f6be
-  kafka-mycc-23664-mychannel-foo27.org5.example.com: f7459b6c2734fd54 spec cf574c8a65e039c4
-  kafka-mycc-23664-mychannel-peer0.org1.example.com: abc0b58912a12a5d spec a1cc29e1cb725e44
+  kafka-mycc-23664-mychannel-bar.org5.example.com: 1a7c94107b2d2e3a spec 47679157a9623f19
+  kafka-mycc-23664-mychannel-foo27.org5.example.com: ddc03d831bd1f8b1 spec 39dbc6690f5c5e31
+  kafka-mycc-23664-mychannel-peer0.org1.example.com: 964d50d16d7e4b7b spec e9cdd8c8f1c288fa
   kafka-orderer0.example.com: ac753690388f4de5 spec f5031561a28de986
   kafka-orderer1.example.com: 6ff7a55ab5429446 spec a420502f104e209c
   kafka-orderer2.example.com: 0758352f4e91f297 spec c91e59bea04a4a7c

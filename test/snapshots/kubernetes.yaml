@@ -36,7 +36,7 @@ consortium:fabric:GenesisRecord:
 consortium:fabric:ManagedSettings:
   mychannel-managed: a7197eb2cb11f0bc
 consortium:gate:ClusterPreflight:
-  preflight: 5ddeb7a173aa47e8
+  preflight: 566a530a55fca34e
 consortium:gate:Healthy:
   orderers-healthy: 2ec4645cd3979a0f
   peers-Org1-healthy: f9bf1f7b66d420cd
@@ -54,9 +54,9 @@ consortium:gate:Ready:
   peers-Org5-ready: 0a08a139f33a5893
 consortium:gate:Service:
   exporter-ready: dd2b501e631204e5
-  mycc-23664-mychannel-bar.org5.example.com-ready: 801692eb373be2c7
-  mycc-23664-mychannel-foo27.org5.example.com-ready: 82fa85ecf7030f99
-  mycc-23664-mychannel-peer0.org1.example.com-ready: 40af5f536f06f712
+  mycc-23664-mychannel-bar.org5.example.com-ready: 921156f2fddd2705
+  mycc-23664-mychannel-foo27.org5.example.com-ready: 34d659124400a53a
+  mycc-23664-mychannel-peer0.org1.example.com-ready: 4b020acbe45b2658
 consortium:gate:SmokeTest:
   mychannel-smoke: bd967bc11db1cb40
 consortium:index:PublishedRevision:
@@ -71,10 +71,10 @@ consortium:kubernetes:PodRevision:
   orderer2.example.com-pod: f141106451f53f84
   peer0.org1.example.com-pod: 7cad9be2af278e62
 kubernetes:apps/v1:Deployment:
-  bar-org5-example-com-23664: 41d40a01b00324df
+  bar-org5-example-com-23664: 8a934ea30708211c
   exporter: 373bf42acdb6091e
-  foo27-org5-example-com-23664: ff6cd91145ed0f8a
-  peer0-org1-example-com-23664: c5c106a3669857a8
+  foo27-org5-example-com-23664: c2b70939ba2f0dfd
+  peer0-org1-example-com-23664: a8d0b5bfe57da471
 kubernetes:apps/v1:StatefulSet:
   bar-org5-example-com: 9b8cc00d70d64bb5
   foo27-org5-example-com: 315125b63b631509

@@ -81,7 +81,7 @@ consortium:gate:InSync:
   zookeeper2-in-sync: 148332c5ddaa590d
   zookeeper3-in-sync: 844e85ee90e3e7b9
 consortium:gate:Preflight:
-  preflight: 8925802ee2d3d540
+  preflight: 2f14b4605e62843a
 consortium:gate:Ready:
   kafka-ready: 07b0fdba70ee7d6e
   orderers-ready: d687fccd2ea94070
@@ -111,9 +111,9 @@ docker:index/container:Container:
   lab13-kafka2: 07a1de83960f4cd9 spec b772ede7935bba5c
   lab13-kafka3: 4f5fd3c5f2d0094b spec eac3b3d195f66d53
   lab13-kafka4: 62bb316eecc85fdf spec d0472aec9bb6b7f3
-  lab13-mycc-23664-mychannel-bar.org5.example.com: 1f5da960ee77407b spec 4d1216e5b8ecc043
-  lab13-mycc-23664-mychannel-foo27.org5.example.com: 5c0664946a6cb15b spec bf38f8040535cdde
-  lab13-mycc-23664-mychannel-peer0.org1.example.com: 504ad99eceff15bc spec d765bdc020148341
+  lab13-mycc-23664-mychannel-bar.org5.example.com: 4fa37162b48300d3 spec 836854e941974a1a
+  lab13-mycc-23664-mychannel-foo27.org5.example.com: 0044aba1560c6d30 spec 0c923939519541ed
+  lab13-mycc-23664-mychannel-peer0.org1.example.com: 633a8cb148436972 spec dbed702de942f0fa
   lab13-orderer0.example.com: 0894b857802f7181 spec ed99c3ca60dd0ed0
   lab13-orderer1.example.com: 7b9d774b4b5af878 spec 2514261c9d3e939c
   lab13-orderer2.example.com: 3129378a2066b53a spec 2d19677374e34800

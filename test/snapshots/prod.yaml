@@ -79,7 +79,7 @@ consortium:gate:InSync:
   zookeeper2-in-sync: 05903ab80e18bc8e
   zookeeper3-in-sync: fed90a8e2316a1d6
 consortium:gate:Preflight:
-  preflight: 625cc97d09e6fb7d
+  preflight: 1b80f43af8963a71
 consortium:gate:Ready:
   kafka-ready: 45adef91cfb0ffec
   orderers-ready: d7fbce9a870eef88
@@ -107,9 +107,9 @@ docker:index/container:Container:
   prod-kafka2: 145510806a63843a spec b26ff997c4dc0347
   prod-kafka3: 3d11bdd05e2ce66b spec 8ae13f3110155de0
   prod-kafka4: e793a93609f56134 spec 0d3fe271c62f0d98
-  prod-mycc-29140-mychannel-bar.org5.example.com: de9866d8ae0f03e5 spec 7cd17b6d9a7d225e
-  prod-mycc-29140-mychannel-foo27.org5.example.com: bc6b1bdb06a6e7c6 spec 6cbe452cd16d2a98
-  prod-mycc-29140-mychannel-peer0.org1.example.com: 87d767d9327cdbf8 spec 9e5feea6cee55d3d
+  prod-mycc-29140-mychannel-bar.org5.example.com: 5ddea69c2a0bd271 spec 0fbe15b265e730b2
+  prod-mycc-29140-mychannel-foo27.org5.example.com: 8127f9eec1a0a824 spec 3187c6dd879a00e0
+  prod-mycc-29140-mychannel-peer0.org1.example.com: 7c3130f992565ad9 spec fa6774f97bc78968
   prod-orderer0.example.com: f1a5f3350fecb886 spec 3eb2fe78bf800266
   prod-orderer1.example.com: 1a4dbf77b0c33712 spec 70eef32866926bf8
   prod-orderer2.example.com: abfe7af1a9a08516 spec aebd42dc62361b0f

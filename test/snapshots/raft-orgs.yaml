@@ -51,7 +51,7 @@ consortium:gate:InSync:
   orderer1.example.com-in-sync: 500af7dad54f7a28
   peer0.org1.example.com-in-sync: 0298d7504dba449a
 consortium:gate:Preflight:
-  preflight: e49c9f49eac81868
+  preflight: 94085fb03d02d7a2
 consortium:gate:Ready:
   orderers-ready: bae67a413392bfc2
   peers-Org1-ready: a189a98d6c7d6ffd
@@ -75,9 +75,9 @@ consortium:index:Revision:
 docker:index/container:Container:
   raft-orgs-bar.org5.example.com: 14a64d76f1a4f276 spec 9348f1c74c86d50b
   raft-orgs-foo27.org5.example.com: 85df98d1f21c1ecf spec 33b441f359e2710d
-  raft-orgs-mycc-23664-mychannel-bar.org5.example.com: aae7464ae3a4f8ae spec 4b716f4d5de4e55b
-  raft-orgs-mycc-23664-mychannel-foo27.org5.example.com: c2893aca6cb01bbe spec b9ee9076b537b5ee
-  raft-orgs-mycc-23664-mychannel-peer0.org1.example.com: 8864d1b02b56ec6b spec bd0795b22afaf151
+  raft-orgs-mycc-23664-mychannel-bar.org5.example.com: 55f587b1eb687c6b spec d23bacb6c69ec700
+  raft-orgs-mycc-23664-mychannel-foo27.org5.example.com: 22b0e2e9fae1f6b3 spec fb97b78cb0c77b60
+  raft-orgs-mycc-23664-mychannel-peer0.org1.example.com: a29e57764a47b1e9 spec 893417aa656501ae
   raft-orgs-orderer0.example.com: 8676122b720fa73c spec 5c9d6e51cfdd14a2
   raft-orgs-orderer0.org1.example.com: 8550d40191a3d55f spec e44e8ccc901abbd3
   raft-orgs-orderer1.example.com: 5a505d8858d5759f spec 43948c933d514574

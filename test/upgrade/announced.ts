@@ -9,8 +9,12 @@ const replaced: Readonly<Record<string, RegExp>> = {
 /** The peers and orderers of every Fabric network of 0.2.0 and 0.3.0 get new variables. */
 const fabricNode = /^(\w+\.org\d+|orderer\d+)\.example\.com$/;
 
+/** So do the chaincodes. */
+const chaincode = /^(?!couchdb-)\w+(-\w+){2,}\.org\d+\.example\.com$/;
+
 /** @param fixture `VERSION/NAME` */
 export function isReplacementAnnounced(fixture: string, service: string): boolean {
-  const getsVariables = /^0\.[23]\.0\//.test(fixture) && fabricNode.test(service);
+  const getsVariables =
+    /^0\.[23]\.0\//.test(fixture) && (fabricNode.test(service) || chaincode.test(service));
   return getsVariables || (replaced[fixture]?.test(service) ?? false);
 }

@@ -48,6 +48,18 @@ test.each<[string, string, Files]>([
     { ...script("JavaLanguageVersion.of(11)"), ...wrapper("8.6") },
   ],
   ["base-gradle-7-6-jdk17", "gradle:7.6-jdk17", { ...gradle, ...wrapper("7.6.4") }],
+  ["base-gradle-8-14-jdk11", "gradle:8.14-jdk11", script("JavaLanguageVersion.of(11)")],
+  ["base-gradle-9-jdk17", "gradle:9-jdk17", script("jvmToolchain(11) foojay-resolver")],
+  [
+    "base-gradle-6-9-jdk11",
+    "gradle:6.9-jdk11",
+    script("id 'com.github.johnrengelman.shadow' version '5.1.0'"),
+  ],
+  [
+    "base-gradle-7-6-jdk17",
+    "gradle:7.6-jdk17",
+    script('id("com.github.johnrengelman.shadow") version "7.1.2"'),
+  ],
   ["base-gradle-8-14-jdk21", "gradle:8.14-jdk21", script("id 'com.github.johnrengelman.shadow'")],
 ])("the source selects %s, %s", async (name, image, files) => {
   const { bases } = await sourceProject(files).build();
@@ -185,21 +197,6 @@ test.each<[RegExp, Files]>([
   expect(dockerfile.slice(0, dockerfile.search(/^COPY (\. |\["\."|\["src)/m))).toMatch(command);
 });
 
-test.each<[string, Files]>([
-  [
-    "ENV RUN_CCAAS=true",
-    {
-      ...go,
-      ...main(
-        'shim.ChaincodeServer\nif os.Getenv("RUN_CCAAS") == "true" {\nrunCCaaS()\n} else {\nshim.Start(cc)\n}',
-      ),
-    },
-  ],
-  ['"exec node a.js"', { ...manifest({ scripts: { start: "node a.js" } }), "cc/a.js": "shim.server(cc)" }],
-])("a chaincode with its own server starts with %s", async (text, files) => {
-  expect((await contextOf(sourceProject(files))).dockerfile).toContain(text);
-});
-
 const api = (version: string) => ({
   "cc/go.mod": `require github.com/hyperledger/fabric-contract-api-go ${version}`,
 });
@@ -213,7 +210,7 @@ test.each<[string, Files, Files]>([
   [
     "replace shim.Start",
     { ...go, ...main("shim.Start(cc) // shim.ChaincodeServer") },
-    main("shim.ChaincodeServer{}"),
+    main("shim.ChaincodeServer{Disabled: true}"),
   ],
   ["import shim from", { ...go, ...main('"github.com/hyperledger/fabric/core/chaincode/shim"') }, main("")],
   [
@@ -260,6 +257,42 @@ test.each<[string, Files, Files]>([
     { "cc/A.java": "extends ChaincodeBase NettyChaincodeServer" },
   ],
   ["add maven-shade-plugin", empty("cc/pom.xml"), maven],
+  ["toolchain's version to 11", script("jvmToolchain(8)"), script("jvmToolchain(11)")],
+  [
+    "toolchain's version to 17",
+    { ...script("jvmToolchain(11)"), ...wrapper("9.1.0") },
+    script("jvmToolchain(17)"),
+  ],
+  [
+    "toolchain's version to 17",
+    { ...script("jvmToolchain(21)"), ...wrapper("7.6.4") },
+    script("jvmToolchain(17)"),
+  ],
+  [
+    "ContractRouter.main(args)",
+    { ...pom("<mainClass>a.App</mainClass>"), "cc/App.java": "new ContractRouter(args).start(args);" },
+    { "cc/App.java": "ContractRouter.main(args);" },
+  ],
+  [
+    "set the server's TLSProps",
+    { ...go, ...main("shim.ChaincodeServer{CC: cc}") },
+    main("shim.ChaincodeServer{CC: cc, TLSProps: shim.TLSProperties{Disabled: true}}"),
+  ],
+  [
+    "remove tlsProps",
+    { ...node, "cc/index.js": "shim.server(new A(), { ccid, tlsProps: { disabled: true } })" },
+    { "cc/index.js": "shim.server(new A(), { ccid, ...(isTls && { tlsProps: { key } }) })" },
+  ],
+  [
+    '"start": "node lib/server.js"',
+    { ...node, "cc/index.js": "shim.start(cc)", "cc/lib/server.js": "shim.server(cc)" },
+    manifest({ scripts: { start: "node lib/server.js" } }),
+  ],
+  [
+    "from cc/.dockerignore",
+    { ...node, ...empty("cc/tsconfig.json cc/src/index.ts"), "cc/.dockerignore": "*\n!dist\n!package.json" },
+    empty("cc/.dockerignore"),
+  ],
   ["5.6.4", { ...gradle, ...wrapper("4.10.3") }, wrapper("5.6.4")],
   [
     "in a .gitignore",
@@ -277,6 +310,11 @@ test.each<[string, Files, Files]>([
 test.each<[string, string, Files]>([
   ["cc", "cc/cmd", { "cc/go.mod": "", "cc/cmd/a.go": "package main" }],
   ["cc/a", "cc", { ...pom("<module>a</module>"), "cc/a/pom.xml": "<parent>" }],
+  [
+    "cc/a",
+    "cc",
+    { "cc/settings.gradle.kts": 'include("a")', "cc/a/build.gradle.kts": 'kotlin("jvm")\nshadowJar' },
+  ],
 ])("the path %s is corrected to %s", async (wrong, path, files) => {
   const { findings } = await sourceProject(files, { path: wrong }).check();
   expect(findings.map(({ remedy }) => remedy?.split(",")[0])).toContain(`set path to ${path}`);

@@ -84,12 +84,17 @@ const couchdbReasons: readonly ExitReason[] = [
   },
 ];
 
-/** Exit messages of chaincodes that do not start as a server (fabric-chaincode-go, shim/shim.go). */
+/** Exit messages of chaincodes that do not start as a server (fabric-chaincode-go, shim/; fabric-chaincode-node, lib/server.js). */
 const chaincodeReasons: readonly ExitReason[] = [
   {
     pattern: /flag 'peer\.address' must be set/,
     explanation:
       "the chaincode calls shim.Start, which connects to a peer. It must run as a server: if a variable selects that mode, set it in `env`. Otherwise, use the contract API 1.2.0 or later, or start a shim.ChaincodeServer with CHAINCODE_ID and CHAINCODE_SERVER_ADDRESS",
+  },
+  {
+    pattern: /\b(ccid|address) must be specified|Missing required property in serverOpts: (ccid|address)/,
+    explanation:
+      "the chaincode's server reads a variable that is not set. It must take its package ID from CHAINCODE_ID, and its address from CHAINCODE_SERVER_ADDRESS",
   },
 ];
 

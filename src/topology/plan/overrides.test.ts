@@ -215,7 +215,7 @@ describe("rules", () => {
     expect(`${findings[0]?.message} ${findings[0]?.remedy}`).toContain(words);
   });
 
-  test("every variable that the plan sets is reserved, except for the Kafka retry intervals and the tuning", () => {
+  test("every variable that the plan sets is reserved, except for the tuning and a chaincode's other names", () => {
     const { services } = planWith({});
     const overrides = Object.fromEntries(services.map(({ role, env }) => [role, { env }]));
     const refused = findingsWith({ overrides }).map(({ path }) => path);
@@ -235,6 +235,9 @@ describe("rules", () => {
       "CORE_PEER_GOSSIP_MAXCONNECTIONATTEMPTS",
       "CORE_PEER_KEEPALIVE_DELIVERYCLIENT_INTERVAL",
       "CORE_PEER_KEEPALIVE_DELIVERYCLIENT_TIMEOUT",
+      ...["CORE_CHAINCODE_ADDRESS", "CHAINCODE_ADDRESS", "CHAINCODE_SERVER_PORT"],
+      ...["CORE_CHAINCODE_ID", "CHAINCODE_CCID", "CHAINCODE_PKG_ID"],
+      ...["CHAINCODE_EXEC_MODE", "CHAINCODE_TLS_DISABLED", "CORE_PEER_TLS_ENABLED"],
     ]);
   });
 

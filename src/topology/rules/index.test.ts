@@ -23,6 +23,8 @@ test("exactly these warnings can be accepted", () => {
     "anchor-missing",
     "backup-rest-depth",
     "batch-pair",
+    "chaincode-dependencies",
+    "chaincode-message-size",
     "channel-redundancy",
     "collection-without-peer",
     "compose-data-nested",

@@ -3,8 +3,8 @@ import { commonAncestor, unreadableSource } from "../../source-files.js";
 import { goModuleOf, inspectGo } from "./go.js";
 import { inspectJava } from "./java.js";
 import { inspectNode } from "./node.js";
-import { type Inspected, SourceError, type SourceProblem, SourceTree } from "./tree.js";
-import type { DetectedSource, Toolchain } from "./types.js";
+import { type Inspected, SourceError, SourceTree } from "./tree.js";
+import type { DetectedSource, SourceProblem, Toolchain } from "./types.js";
 
 type BuildType = Toolchain["type"];
 

@@ -1,4 +1,5 @@
 import { basename, dirname, join } from "node:path";
+import { inspectJavaProgram } from "./java-program.js";
 import {
   byVersion,
   captures,
@@ -41,6 +42,8 @@ const javaReleases = [
 const javaVersion =
   /(?:<(?:maven\.compiler\.)?(?:release|source|target)>|<java\.version>|(?:source|target)Compatibility|JavaLanguageVersion\.of|jvmToolchain|options\.release(?:\.set)?)[\s=('"]*(?:JavaVersion\.VERSION_)?(?:1[._])?(\d+)/g;
 
+const toolchainVersion = /(?:JavaLanguageVersion\.of|jvmToolchain)[\s('"]*(\d+)/g;
+
 /** Reads a Java chaincode. Build scripts are programs, so only their usual forms are recognised. @throws SourceError */
 export function inspectJava(tree: SourceTree, main: string, type: keyof typeof tools): Inspected {
   const tool = tools[type];
@@ -59,17 +62,16 @@ export function inspectJava(tree: SourceTree, main: string, type: keyof typeof t
       .join("\n"),
   );
   const parent = tool.roots.map((file) => readCode(join(dirname(main), file))).join("\n");
-  if (
-    tool.needsParent.test(script) &&
-    captures(parent, /(?:<module>|['"]:?)([\w.-]+)(?=[<'"])/g).includes(basename(main))
-  )
+  const needsParent =
+    tool.needsParent.test(script) || (type === "gradle" && inheritsVersions(tree, main, script));
+  if (needsParent && captures(parent, /(?:<module>|['"]:?)([\w.-]+)(?=[<'"])/g).includes(basename(main)))
     throw new SourceError({
       message: "the directory is a module of a larger build",
       found: tree.show(main),
       allowed: "the root of the build",
       remedy: `set path to ${tree.show(dirname(main))}, move META-INF there, and name the chaincode's jar chaincode.jar`,
     });
-  requireServer(tree, modules, script);
+  const findings = inspectJavaProgram(tree, modules, script);
   if (!tool.bundles.test(script))
     throw new SourceError({
       message: "the build creates no jar that contains the dependencies",
@@ -80,23 +82,65 @@ export function inspectJava(tree: SourceTree, main: string, type: keyof typeof t
   const units = [{ directory: main, manifests, modules: modules.map((directory) => ({ directory })) }];
   const declared = Math.max(0, ...captures(script, javaVersion).map(Number)) || defaultToolchain.java;
   const java = javaReleases.find((one) => one.java >= declared)?.java ?? declared;
-  if (type === "maven") return { type, java, units };
+  if (type === "maven") return { type, java, units, findings };
+  return { type, ...gradleToolchain(tree, main, script, java), units, findings };
+}
 
+/** Checks whether a Gradle project takes a plugin's version or a version catalog from the root of its build. */
+function inheritsVersions(tree: SourceTree, main: string, script: string): boolean {
+  const own = ["settings.gradle", "settings.gradle.kts", "buildSrc", "gradle/libs.versions.toml"];
+  const inherited =
+    /^[ \t]*(kotlin\(|id[ ('"]+(?!org\.gradle)\w+\.)(?!.*\bversion\b)|(implementation|api|alias)[ (]+libs\./m;
+  return inherited.test(script) && tree.present(main, ...own).length === 0;
+}
+
+/** Selects a Gradle that the build's plugins support, and a JDK on which it runs. @throws SourceError */
+function gradleToolchain(tree: SourceTree, main: string, script: string, declared: number) {
   const wrapper = "gradle/wrapper/gradle-wrapper.properties";
-  // The Shadow plugin under its former ID fails with Gradle 9 (GradleUp/shadow#1585).
-  const fallback = script.includes("johnrengelman") ? "8.14" : defaultToolchain.gradle;
-  const [gradle = fallback] = captures(tree.text(main, wrapper), /^distributionUrl.*gradle-(\d+\.\d+)/gm);
+  const exact = Math.max(0, ...captures(script, toolchainVersion).map(Number));
+  const [gradle = gradleFor(script, exact)] = captures(
+    tree.text(main, wrapper),
+    /^distributionUrl.*gradle-(\d+\.\d+)/gm,
+  );
   // A tag without a minor version is the latest one.
-  const newest = javaReleases.findLast((one) => byVersion(one.gradle, `${gradle}.99`) <= 0)?.java;
-  if (newest === undefined)
+  const usable = javaReleases
+    .filter((one) => byVersion(one.gradle, `${gradle}.99`) <= 0)
+    .map(({ java }) => java)
+    .filter((java) => java >= 17 || byVersion(gradle, "9") < 0);
+  const java = usable.find((one) => one >= declared) ?? usable.at(-1);
+  if (java === undefined)
     throw new SourceError({
       message: "this version of Gradle does not run on Java 11, which the shim needs",
       found: `Gradle ${gradle}`,
       allowed: "5.0 or later",
       remedy: `change the version in ${tree.show(join(main, wrapper))} to 5.6.4 or later`,
     });
-  const oldest = byVersion(gradle, "9") < 0 ? 11 : 17;
-  return { type, gradle, java: Math.min(newest, Math.max(oldest, java)), units };
+  // Gradle uses no other version for a toolchain, and downloads one only with a resolver.
+  if (exact > java || (exact > 0 && exact < java && !downloadsToolchain(script)))
+    throw new SourceError({
+      message: `the build needs a JDK that no image of Gradle ${gradle} has`,
+      found: `the toolchain ${exact}`,
+      allowed: usable.join(", "),
+      remedy: `in the build file, change the toolchain's version to ${java}`,
+    });
+  return { gradle, java };
+}
+
+const downloadsToolchain = (script: string) => script.includes("foojay-resolver");
+
+/**
+ * Returns the version for a build without a wrapper. Under its former ID, the Shadow plugin fails with Gradle 9
+ * (GradleUp/shadow#1585), and before version 8 also with Gradle 8 (GradleUp/shadow#820). Gradle 9 needs Java 17.
+ */
+function gradleFor(script: string, toolchain: number): string {
+  const [shadow] = captures(
+    script,
+    /(?:johnrengelman\.shadow['")\s]+version[\s('"]+|gradle\.plugins:shadow:)(\d+)/g,
+  );
+  if (Number(shadow) < 7) return "6.9";
+  if (shadow === "7") return "7.6";
+  const needsOlderJava = toolchain > 0 && toolchain < 17 && !downloadsToolchain(script);
+  return script.includes("johnrengelman") || needsOlderJava ? "8.14" : defaultToolchain.gradle;
 }
 
 /** Replaces the references to Maven properties and Gradle variables that hold a version. */
@@ -108,31 +152,4 @@ function withProperties(script: string): string {
     ]),
   );
   return script.replace(/\$\{?([\w.-]+)\}?/g, (written, name) => values.get(name) ?? written);
-}
-
-function requireServer(tree: SourceTree, modules: readonly string[], script: string): void {
-  const files = modules.flatMap((one) => tree.files(one, /^(?!(.*\/)?src\/test\/).*\.(java|kt)$/));
-  const fileWith = (pattern: RegExp) => files.find((file) => pattern.test(readCode(file)));
-  if (fileWith(/\bNettyChaincodeServer\b/)) return;
-  // ContractRouter.main starts a server since 2.4.1 (fabric-chaincode-java, f9ada8f5).
-  const [shim] = captures(
-    script,
-    /fabric-chaincode-shim(?::|<\/artifactId>\s*<version>|['"],\s*version\s*[:=]\s*['"])(\d[\d.+]*)/g,
-  );
-  if (shim && byVersion(shim.replace("+", "99"), "2.4.1") < 0)
-    throw new SourceError({
-      message: "this version of the shim does not start as a service",
-      found: `fabric-chaincode-shim ${shim}`,
-      allowed: "2.4.1 or later",
-      remedy: "in the build file, change its version to 2.5.8, and the Java version to at least 11",
-    });
-  const client = fileWith(/\bextends\s+ChaincodeBase\b/);
-  if (client && !script.includes("ContractRouter") && !fileWith(/\bContractRouter\b/))
-    throw new SourceError({
-      message: "the chaincode calls ChaincodeBase.start, which cannot run as a service",
-      found: tree.show(client),
-      allowed: "NettyChaincodeServer, or the contract API",
-      remedy:
-        "in main, declare `throws Exception`, and replace cc.start(args) with cc.processEnvironmentOptions(); org.hyperledger.fabric.metrics.Metrics.initialize(cc.getChaincodeConfig()); org.hyperledger.fabric.traces.Traces.initialize(cc.getChaincodeConfig()); new org.hyperledger.fabric.shim.NettyChaincodeServer(cc, cc.getChaincodeServerConfig()).start()",
-    });
 }

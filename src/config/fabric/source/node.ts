@@ -7,11 +7,11 @@ import { z } from "zod";
 import { FileError } from "../../../files/file-error.js";
 import { parseJson } from "../../../files/json.js";
 import { readText } from "../../project-files.js";
+import { inspectNodeProgram } from "./node-program.js";
 import {
   captures,
   enclosing,
   type Inspected,
-  readCode,
   SourceError,
   type SourceTree,
   withDependencies,
@@ -94,12 +94,18 @@ export function inspectNode(tree: SourceTree, main: string): Inspected {
     ...modules.filter((one) => !isMember(one)).map((one) => unitOf(tree, one, [one])),
     unitOf(tree, directory, modules.filter(isMember)),
   ];
-  requireShim(tree, main, directory);
+  const program = inspectNodeProgram(tree, {
+    ...packageIn(tree, main),
+    directory: main,
+    modules,
+    workspace: directory,
+    lock: lockOf(tree, directory),
+  });
   for (const one of [directory, ...modules]) refuseTokens(tree, one);
   return {
     type: "node",
     node: nodeVersion(tree, [main, directory]),
-    start: ownStart(tree, main),
+    ...program,
     units,
   };
 }
@@ -221,57 +227,5 @@ function nodeVersion(tree: SourceTree, directories: readonly string[]): number {
     found: range,
     allowed: "16 or later",
     remedy: `write ${defaultToolchain.node} into .nvmrc in ${tree.show(directories[0] ?? "")}`,
-  });
-}
-
-/** fabric-shim has lib/server.js since 2.2.0. */
-function requireShim(tree: SourceTree, main: string, workspace: string): void {
-  const { "fabric-shim": range, "fabric-contract-api": api } = packageIn(tree, main).dependencies;
-  const { text = "", packageManager = "npm" } = lockOf(tree, workspace) ?? {};
-  const locked = captures(
-    text,
-    /fabric-shim(?:": \{\s+"version": "|@.*:\s+version:? "?|[@/])(\d+\.\d+\.\d+)/g,
-  );
-  const isOld = (one: string) => validRange(one) !== null && !intersects(one, ">=2.2.0");
-  if (range !== undefined && !isOld(range) && !(locked.length > 0 && locked.every(isOld))) return;
-  throw new SourceError({
-    message: "the chaincode does not depend on a fabric-shim that can run as a service",
-    found:
-      range === undefined ? "no fabric-shim in dependencies" : `fabric-shim ${locked.find(isOld) ?? range}`,
-    allowed: "fabric-shim 2.2.0 or later",
-    remedy: `in ${tree.show(main)}, run: ${packageManager.replace(/@.*/, "")} add fabric-shim@2.5${api ? " fabric-contract-api@2.5" : ""}`,
-  });
-}
-
-/** Returns the start command of a chaincode that does not use the contract API. */
-function ownStart(tree: SourceTree, directory: string): string | undefined {
-  const { main, scripts } = packageIn(tree, directory);
-  const isContract = /fabric-chaincode-node/.test(scripts.start ?? "");
-  const files = isContract ? [] : tree.files(directory, /^(?!dist\/|\.yarn\/|tests?\/).*\.[cm]?[jt]s$/);
-  const fileWith = (pattern: RegExp) => files.find((file) => pattern.test(readCode(file)));
-  if (fileWith(/\bshim\.server\(/i)) return scripts.start ?? "node .";
-  const client = fileWith(/\bshim\.start\(/i);
-  if (client)
-    throw new SourceError({
-      message: "the chaincode calls shim.start, which cannot run as a service",
-      found: tree.show(client),
-      allowed: "shim.server, or the contract API",
-      remedy:
-        "replace shim.start(cc) with shim.server(cc, { ccid: process.env.CHAINCODE_ID, address: process.env.CHAINCODE_SERVER_ADDRESS }).start()",
-    });
-  const has = (...names: string[]) => tree.present(directory, ...names).length > 0;
-  if (main && has("tsconfig.json") && !scripts.build && !scripts.postinstall && !has(main, `${main}.js`))
-    throw new SourceError({
-      message: "the main module is not among the source files, and no `build` script compiles it",
-      found: tree.show(join(directory, main)),
-      allowed: "a TypeScript package with a `build` or `postinstall` script",
-      remedy: 'add the compile command to `scripts` in package.json, as in "build": "tsc"',
-    });
-  if (main) return undefined;
-  throw new SourceError({
-    message: "package.json has no `main`, from which Fabric loads the contracts",
-    found: tree.show(join(directory, "package.json")),
-    allowed: "a package whose main module exports `contracts`",
-    remedy: 'add the module to package.json, as in "main": "index.js"',
   });
 }

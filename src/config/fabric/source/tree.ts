@@ -1,11 +1,7 @@
 import { dirname, isAbsolute, join, relative, resolve } from "node:path";
-import type { Finding } from "../../findings.js";
 import { exists, readText } from "../../project-files.js";
 import { ancestors, listSourceFiles } from "../../source-files.js";
-import type { BuildUnit, Toolchain } from "./types.js";
-
-/** Why a source cannot be built, or cannot run as a service. */
-export type SourceProblem = Required<Pick<Finding, "message" | "found" | "allowed" | "remedy">>;
+import type { BuildUnit, SourceFinding, SourceProblem, Toolchain } from "./types.js";
 
 export class SourceError extends Error {
   readonly problem: SourceProblem;
@@ -19,6 +15,7 @@ export class SourceError extends Error {
 /** What the reader of one language returns. Its paths are absolute. */
 export type Inspected = Toolchain & {
   readonly units: readonly BuildUnit[];
+  readonly findings: readonly SourceFinding[];
 };
 
 /** The files around a chaincode, without the ignored ones, which must not affect its build. All paths are absolute. */
@@ -83,6 +80,14 @@ export class SourceTree {
 /** Returns a file's text without comments in the style of C or XML. */
 export const readCode = (path: string) =>
   readText(path).replace(/(^|[ \t])\/\/.*|^[ \t]*\/\*[\s\S]*?\*\/|<!--[\s\S]*?-->/gm, "");
+
+/** A file with its text, without comments. */
+export interface CodeFile {
+  readonly path: string;
+  readonly code: string;
+}
+
+export const codeFile = (path: string): CodeFile => ({ path, code: readCode(path) });
 
 /** Returns the first group of each match. */
 export const captures = (text: string, pattern: RegExp) =>

@@ -1,4 +1,13 @@
 import defaultImages from "../../default-images.json" with { type: "json" };
+import type { Finding } from "../../findings.js";
+
+/** Why a source cannot be built, or cannot run as a service. */
+export type SourceProblem = Required<Pick<Finding, "message" | "found" | "allowed" | "remedy">>;
+
+/** A problem of a source that can be built, and may be deployed already. The rule with that ID reports it. */
+export interface SourceFinding extends SourceProblem {
+  readonly rule: "chaincode-variables" | "chaincode-message-size" | "chaincode-dependencies";
+}
 
 /** What a chaincode's source declares. Its paths are relative to `root`, which is written as `.`. */
 export type DetectedSource = Toolchain & {
@@ -10,6 +19,7 @@ export type DetectedSource = Toolchain & {
   readonly units: readonly BuildUnit[];
   /** Patterns of local build output, relative to each module. */
   readonly ignore: readonly string[];
+  readonly findings: readonly SourceFinding[];
 };
 
 /** The versions are those in the tags of the official images. */
@@ -17,7 +27,12 @@ export type Toolchain =
   /** `serverMode` is the `NAME=value` without which the chaincode would connect to a peer. */
   | { readonly type: "go"; readonly go: string; readonly serverMode?: string | undefined }
   /** `start` is set if the chaincode starts a server itself. */
-  | { readonly type: "node"; readonly node: number; readonly start?: string | undefined }
+  | {
+      readonly type: "node";
+      readonly node: number;
+      readonly start?: string | undefined;
+      readonly serverMode?: string | undefined;
+    }
   | { readonly type: "maven"; readonly java: number }
   | { readonly type: "gradle"; readonly gradle: string; readonly java: number };
 

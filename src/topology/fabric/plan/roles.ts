@@ -94,7 +94,12 @@ export const fabricRoles: Readonly<Record<string, RoleTraits>> = {
     dataPaths: ({ env }) => [env.CORE_PEER_FILESYSTEMPATH ?? "/var/hyperledger/production"],
     reservedEnv: peerEnv,
   },
-  chaincode: { title: "Chaincode", hostOnly: ["chaincode"] },
+  chaincode: {
+    title: "Chaincode",
+    hostOnly: ["chaincode"],
+    // A chaincode may give another meaning to a name that Fabric does not define.
+    tunableEnv: /^(?!(CHAINCODE_ID|CHAINCODE_SERVER_ADDRESS|CORE_CHAINCODE_ID_NAME|CORE_PEER_LOCALMSPID)$)/,
+  },
   "fabric-ca": {
     title: "Fabric CA",
     backup: "each member",

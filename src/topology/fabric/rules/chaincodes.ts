@@ -1,7 +1,9 @@
 import { secretPlaceholder, skippedChecks } from "../../../config/errors/redact.js";
-import type { FabricSettings } from "../../../config/fabric/schema.js";
+import { type ChaincodeSettings, definitionsIn, type FabricSettings } from "../../../config/fabric/schema.js";
+import type { SourceFinding } from "../../../config/fabric/source/types.js";
+import type { Finding } from "../../../config/findings.js";
 import { unknownServerViolation } from "../../rules/not-known.js";
-import type { Rule } from "../../rules/rule.js";
+import type { At, Rule, UpdateRule } from "../../rules/rule.js";
 import { everyChaincode, type FabricStack } from "./stack.js";
 
 /** A chaincode's indexes refer to an existing CouchDB and collection. Otherwise peers silently ignore them. */
@@ -108,4 +110,46 @@ export const chaincodeBuild: Rule<FabricStack> = {
       ];
     });
   },
+};
+
+/** Returns what the loader has found for a rule. The package reader refuses a source that cannot be built or started at all. */
+function findingsOf(
+  id: SourceFinding["rule"],
+  definitions: ReturnType<typeof definitionsIn>,
+  at: At,
+): Finding[] {
+  return definitions.flatMap(({ settings, path }) => {
+    const { detected }: ChaincodeSettings = settings;
+    const own = detected?.findings.filter(({ rule }) => rule === id) ?? [];
+    return own.map((violation) => at(["fabric", ...path, "path"], violation));
+  });
+}
+
+export const chaincodeVariables: UpdateRule = {
+  id: "chaincode-variables",
+  severity: "error",
+  holds:
+    "without a stated `port`, a chaincode's own server must read its package ID and address from the stack's variables",
+  source: "project rule: both change with every build",
+  check({ settings: { fabric } }, at) {
+    const derived = fabric ? definitionsIn(fabric).filter(({ settings }) => settings.port === undefined) : [];
+    return findingsOf("chaincode-variables", derived, at);
+  },
+};
+
+export const chaincodeMessageSize: Rule<FabricStack> = {
+  id: "chaincode-message-size",
+  severity: "warning",
+  holds:
+    "a Node.js chaincode should accept messages above gRPC's default of 4 MiB, as it does when a peer starts it",
+  source: "fabric-chaincode-node, lib/server.js",
+  check: ({ fabric }, at) => findingsOf("chaincode-message-size", definitionsIn(fabric), at),
+};
+
+export const chaincodeDependencies: Rule<FabricStack> = {
+  id: "chaincode-dependencies",
+  severity: "warning",
+  holds: "a Node.js chaincode should have a lock file, without class-transformer 0.4.1",
+  source: "fabric-chaincode-node, lib/jsontransactionserializer.js",
+  check: ({ fabric }, at) => findingsOf("chaincode-dependencies", definitionsIn(fabric), at),
 };

@@ -25,7 +25,14 @@ import {
   revokedOrganization,
 } from "./certificates.js";
 import { chaincodePolicy } from "./chaincode-policy.js";
-import { chaincodeBuild, chaincodeIndex, chaincodeSource } from "./chaincodes.js";
+import {
+  chaincodeBuild,
+  chaincodeDependencies,
+  chaincodeIndex,
+  chaincodeMessageSize,
+  chaincodeSource,
+  chaincodeVariables,
+} from "./chaincodes.js";
 import { channelName, channelOrganizations, channelPeers } from "./channel-organizations.js";
 import { channelAccess, channelPolicies } from "./channel-policies.js";
 import { collectionUpdateRules } from "./collection-updates.js";
@@ -43,6 +50,7 @@ import {
   hostName,
   nameLength,
   nameReserved,
+  organizationTwice,
 } from "./names.js";
 import { peerServiceDisabled } from "./needed-services.js";
 import { bftQuorum, consensusVersion, consenterSurplus, ordererCount, ordererNames } from "./orderers.js";
@@ -50,7 +58,6 @@ import { pairedOverrides } from "./paired-settings.js";
 import { invitationUsable, partnerRules } from "./partners.js";
 import { anchorMissing, anchorUnknown, organizationPeers, stateDatabaseMixed } from "./peers.js";
 import { dataDirectoryOnCluster, explicitPortRequired, sharedServer } from "./placement.js";
-  organizationTwice,
 import { policySatisfiable } from "./policy-satisfiable.js";
 import { sourcePrivateFile } from "./private-files.js";
 import { raftFindings, raftRuleGroup } from "./raft.js";
@@ -73,6 +80,8 @@ const stackRules: readonly Rule<FabricStack>[] = [
   fabricCaWithoutPeers,
   chaincodeSource,
   chaincodeBuild,
+  chaincodeMessageSize,
+  chaincodeDependencies,
 ];
 
 const orderingRules: readonly Rule<OrderingSettings>[] = [batchSizes, batchPreferred, batchPair];
@@ -82,6 +91,7 @@ const networkRules: readonly Rule<FabricSettings>[] = [
   organizationPeers,
   anchorUnknown,
   anchorMissing,
+  organizationTwice,
   duplicateMspId,
   duplicateDomain,
   nameLength,
@@ -91,7 +101,6 @@ const networkRules: readonly Rule<FabricSettings>[] = [
   channelPeers,
   channelName,
   channelPolicies,
-  organizationTwice,
   channelAccess,
   stateDatabaseMixed,
   chaincodePolicy,
@@ -140,6 +149,7 @@ export const fabricRules: NetworkRules = {
     keyNotRevoked,
     signerWithoutRotation,
     sourcePrivateFile,
+    chaincodeVariables,
     chaincodeCheck,
     peerServiceDisabled,
   ],

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { storedAction, storedStatus } from "../../../../../test/support/state/stored.js";
 import { settingsWith } from "../../../../../test/support/topology/rules/stack.js";
 import { needsOf } from "../../../plan/needs.js";
-import { planNetwork } from "../../../plan/plan.js";
+import { planNetwork, planStack } from "../../../plan/plan.js";
 import { updateRefusals } from "../../../rules/updates.js";
 import { hasFabric } from "../types.js";
 import { replacedInPlace, uncheckedBuilds } from "./chaincode-port.js";
@@ -96,15 +96,36 @@ test("a chaincode's memory setting sets its limit and counts towards the server'
   );
 });
 
-test("a chaincode gets the Go, Node and Java server variables and its own env", () => {
+test("a chaincode gets the server's variables in their usual spellings, and its own env", () => {
   const { service, chaincode, port } = planned({ env: { LEVEL: "debug" } });
   expect(service.env).toEqual({
     CHAINCODE_SERVER_ADDRESS: `0.0.0.0:${port}`,
+    CORE_CHAINCODE_ADDRESS: `0.0.0.0:${port}`,
+    CHAINCODE_ADDRESS: `0.0.0.0:${port}`,
+    CHAINCODE_SERVER_PORT: `${port}`,
     CHAINCODE_ID: chaincode.packageId,
     CORE_CHAINCODE_ID_NAME: chaincode.packageId,
+    CORE_CHAINCODE_ID: chaincode.packageId,
+    CHAINCODE_CCID: chaincode.packageId,
+    CHAINCODE_PKG_ID: chaincode.packageId,
+    CHAINCODE_EXEC_MODE: "server",
+    CHAINCODE_TLS_DISABLED: "true",
+    CORE_PEER_TLS_ENABLED: "false",
     CORE_PEER_LOCALMSPID: "Org1MSP",
     LEVEL: "debug",
   });
+});
+
+test.each([
+  { name: "CHAINCODE_ADDRESS", isOwn: true },
+  { name: "CHAINCODE_TLS_DISABLED", isOwn: true },
+  { name: "CHAINCODE_SERVER_ADDRESS", isOwn: false },
+  { name: "CORE_CHAINCODE_ID_NAME", isOwn: false },
+  { name: "CORE_PEER_LOCALMSPID", isOwn: false },
+])("`env` may set $name: $isOwn", ({ name, isOwn }) => {
+  const settings = settingsWith({ [`fabric.channels.mychannel.chaincodes.mycc.env.${name}`]: "own" });
+  const { plan } = planStack(settings, { stack: "test" });
+  expect(plan.services.find(({ role }) => role === "chaincode")?.env[name] === "own").toBe(isOwn);
 });
 
 test.each([

@@ -1,4 +1,5 @@
 import type { ChaincodeSettings, ChannelSettings } from "../../../../config/fabric/schema.js";
+import { modeVariables, serverVariables } from "../../../../config/fabric/source/variables.js";
 import { sha256 } from "../../../../protocols/formats/sha256.js";
 import { containerOf, limitsOf } from "../../../plan/context.js";
 import type { PlannedBridge } from "../../../plan/model/server.js";
@@ -156,20 +157,17 @@ interface ServedChaincode {
   readonly mspId: string;
 }
 
-/**
- * Returns the environment of a chaincode server. Go programs and Node's start command read `CHAINCODE_ID`; the Java
- * shim reads `CORE_CHAINCODE_ID_NAME`. In all three shims, `getMspId` returns `CORE_PEER_LOCALMSPID`.
- *
- * Source: Fabric docs, cc_basic.md; fabric-chaincode-java, ChaincodeBase.java; fabric-chaincode-node, stub.js;
- * fabric-chaincode-go, shim/stub.go.
- */
-function serverEnvironment({ port, packageId, mspId }: ServedChaincode) {
+/** Returns the environment of a chaincode server. In all three shims, `getMspId` returns `CORE_PEER_LOCALMSPID`. */
+function serverEnvironment({ port, packageId, mspId }: ServedChaincode): Record<string, string> {
+  const each = (names: readonly string[], value: string) =>
+    Object.fromEntries(names.map((name) => [name, value]));
   return {
-    CHAINCODE_SERVER_ADDRESS: `0.0.0.0:${port}`,
-    CHAINCODE_ID: packageId,
-    CORE_CHAINCODE_ID_NAME: packageId,
+    ...each(serverVariables.address, `0.0.0.0:${port}`),
+    ...each(serverVariables.port, String(port)),
+    ...each(serverVariables.id, packageId),
+    ...modeVariables,
     CORE_PEER_LOCALMSPID: mspId,
-  } satisfies Readonly<Record<string, string>>;
+  };
 }
 
 /** Plans one service per chaincode and channel peer. Only that peer connects to it. */

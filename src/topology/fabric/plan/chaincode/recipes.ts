@@ -36,14 +36,14 @@ export function recipeFor(source: DetectedSource): Recipe {
   const usual = defaultToolchain;
   if (source.type === "go")
     return {
-      dockerfile: go(source) + (source.serverMode ? `ENV ${source.serverMode}\n` : ""),
+      dockerfile: go(source) + modeOf(source),
       bases: { BUILDER: base("go", `golang:${source.go}`, source.go, usual.go) },
     };
   if (source.type === "node") {
     // Only `slim` exists for every release.
     const image = `node:${source.node}-${source.node === usual.node ? "bookworm-" : ""}slim`;
     return {
-      dockerfile: node(source, source.start),
+      dockerfile: node(source, source.start) + modeOf(source),
       bases: { BUILDER: base("node", image, source.node, usual.node) },
     };
   }
@@ -69,6 +69,9 @@ export function recipeFor(source: DetectedSource): Recipe {
   };
 }
 
+const modeOf = ({ serverMode }: { readonly serverMode?: string | undefined }) =>
+  serverMode ? `ENV ${serverMode}\n` : "";
+
 const inImage = (...path: string[]) => posix.join("/src", ...path);
 const manifestsOf = ({ units }: DetectedSource) => units.flatMap(({ manifests }) => manifests);
 
@@ -86,6 +89,7 @@ const runIn = (directory: string, command: string) => `RUN cd ${quote(inImage(di
 /**
  * The stage `imports` lists the packages that are not part of the source. They are compiled again only if that list changes.
  * With GOTOOLCHAIN=auto, a module may require a later patch release than the pinned image has.
+ * The image gets /tmp, and the builder's root certificates from where Debian and Alpine, or Red Hat, keep them.
  */
 function go(source: DetectedSource): string {
   const args = "ARG GOPROXY GONOSUMDB GOFLAGS";
@@ -112,7 +116,12 @@ RUN go build ${flags} -v $(GOPROXY=off go list ${flags} -e -f '{{if not (or .Err
 COPY . /src
 RUN go build ${flags} -v -ldflags "-s -w" -o /chaincode .
 
+FROM $BUILDER AS runtime
+RUN mkdir -p /runtime/etc/ssl/certs && mkdir -m 1777 /runtime/tmp && cd /runtime/etc/ssl/certs && \\
+    { cp /etc/ssl/certs/ca-certificates.crt . || cp /etc/pki/tls/certs/ca-bundle.crt ca-certificates.crt; }
+
 FROM scratch
+COPY --from=runtime /runtime /
 COPY --from=build /chaincode /chaincode
 USER 65532
 ENTRYPOINT ["/chaincode"]
