@@ -163,6 +163,7 @@ export class DockerTarget implements DeploymentTarget {
         images: stack.images,
         server: this.server.bind(this),
         network,
+        login,
         registry: registryService &&
           access && { service: registryService, access, secretEnv, after: [this.end] },
       },

@@ -1,13 +1,15 @@
 import * as docker from "@pulumi/docker";
 import * as pulumi from "@pulumi/pulumi";
 import { loadImageSpec, pushImagesSpec, type RegistryEndpoint } from "../../src/actions/images/specs.js";
-import { ActionResource } from "../../src/program/action.js";
+import { type ActionArgs, ActionResource, runCheck } from "../../src/program/action.js";
 import { buildSpec } from "../../src/program/builds.js";
 import type { NetworkIdentity } from "../../src/program/network-identity.js";
 import { defined } from "../../src/program/outputs.js";
+import type { RegistryLogin } from "../../src/program/service/connection.js";
 import type { Material } from "../../src/program/service/material.js";
 import type { BuiltImage, ResolvedImage } from "../../src/topology/plan/images/catalogue.js";
 import { imageResourceName } from "../../src/topology/plan/images/delivery-name.js";
+import { registryAddress } from "../../src/topology/plan/images/registry.js";
 import type { PlannedService } from "../../src/topology/plan/model/service.js";
 import { createContainer, dataVolumes, describeContainer } from "../docker/container.js";
 import type { Server } from "../server/server.js";
@@ -28,6 +30,8 @@ export interface ImagesArgs {
   readonly server: (name: string) => Server;
   readonly network: NetworkIdentity;
   readonly registry?: OwnRegistry | undefined;
+  /** The stack's `images.credentials`. */
+  readonly login?: RegistryLogin | undefined;
 }
 
 /** Timeout for the registry to respond. It normally starts in under a second. */
@@ -41,11 +45,17 @@ export class Images extends pulumi.ComponentResource {
   /** The image resources, indexed by server and then by the image's full name. */
   readonly #present = new Map<string, Map<string, docker.RemoteImage>>();
   readonly #args: ImagesArgs;
+  /** The pulls that precede the creation of image resources, by the resource's name. */
+  readonly #pulls = new Map<string, ActionArgs<"pull-image">>();
+  readonly #pullHook: pulumi.ResourceHook;
 
   constructor(name: string, args: ImagesArgs, opts: pulumi.ComponentResourceOptions) {
     super("consortium:images:Images", name, {}, opts);
     this.#args = args;
     const { images } = args;
+    this.#pullHook = new pulumi.ResourceHook(`${name}-pull`, (resource) =>
+      runCheck(defined(this.#pulls.get(resource.name), resource.name)),
+    );
 
     const loads = new Map<string, ActionResource>();
     for (const server of new Set(images.flatMap((image) => image.servers))) {
@@ -121,8 +131,11 @@ export class Images extends pulumi.ComponentResource {
       const onServer = this.#args.images.filter(({ servers }) => servers.includes(server));
       // Several image names may resolve to the same reference. Only the first name's resource owns the image.
       const owns = onServer.find(({ reference }) => reference === image.reference) === image;
+      const name = `${owns ? imageResourceName(image.reference) : image.name}-on-${server}`;
+      const pull = this.#pullOf(image, server);
+      if (pull) this.#pulls.set(name, pull);
       const delivered = new docker.RemoteImage(
-        `${owns ? imageResourceName(image.reference) : image.name}-on-${server}`,
+        name,
         // Docker refuses to remove a reference while a container uses its image: through another tag or index digest of
         // the same repository, or in another stack.
         { name: image.reference, keepLocally: image.kind === "reference" },
@@ -131,11 +144,28 @@ export class Images extends pulumi.ComponentResource {
           provider: this.#args.server(server).provider,
           dependsOn: upload(server) ?? [],
           retainOnDelete: !owns,
+          ...(pull && { hooks: { beforeCreate: [this.#pullHook] } }),
           ...this.#args.server(server).withTeardown,
         },
       );
       this.#present.getOrInsert(server, new Map()).set(image.name, delivered);
     }
+  }
+
+  /** Returns the pull of an image, or undefined if the server does not get it from a registry. */
+  #pullOf(image: ResolvedImage, server: string): ActionArgs<"pull-image"> | undefined {
+    if (image.kind === "loaded" || (image.kind === "built" && image.build.repository === undefined))
+      return undefined;
+    const { registry, login } = this.#args;
+    const spec = { server: this.#args.server(server).forActions, reference: image.reference };
+    if (image.kind !== "registry") return { action: "pull-image", spec, secrets: login ? { login } : {} };
+    const { service, access } = defined(registry, "a registry");
+    const { username, password } = access;
+    return {
+      action: "pull-image",
+      spec: { ...spec, registryServer: service.server },
+      secrets: { login: { address: registryAddress(service), username, password } },
+    };
   }
 
   #fillRegistry(

@@ -34,6 +34,7 @@ export const actions = {
   "index:PublishedRevision": async () => (await import("./revision.js")).publishRevision,
   "images:Build": async () => (await import("./images/build.js")).buildImage,
   "images:Load": async () => (await import("./images/load.js")).loadImage,
+  "pull-image": async () => (await import("./images/pull.js")).pullImage,
   "images:Push": async () => (await import("./images/push.js")).pushImages,
   "gate:Registry": async () => (await import("./images/registry-ready.js")).registryReady,
   "gate:Service": async () => (await import("./gates/service-ready.js")).serviceReady,

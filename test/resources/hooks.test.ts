@@ -40,7 +40,7 @@ beforeAll(async () => {
   );
   vi.spyOn(steps, "loadAction").mockImplementation(async (step) => ({
     async run() {
-      if (["start-check", "fisco-prepare", "rotate-consenter"].includes(step))
+      if (["start-check", "fisco-prepare", "rotate-consenter", "pull-image"].includes(step))
         throw new Error(`${step} failed`);
       return {};
     },
@@ -63,6 +63,12 @@ test.each([
   { node: "node3", step: "fisco-prepare" },
 ])("an update does not create the container of $node if $step fails", async ({ node, step }) => {
   await expect(beforeCreating(`test-${node}`)).rejects.toThrow(`${step} failed`);
+});
+
+test("an update pulls each image itself, before the Docker provider looks for it", async () => {
+  const images = all.filter(({ type }) => type.endsWith(":RemoteImage"));
+  expect(images.length).toBeGreaterThan(4);
+  for (const { name } of images) await expect(beforeCreating(name)).rejects.toThrow("pull-image failed");
 });
 
 test("a consenter's new key is recorded as deployed first, and as known only after the channels have it", async () => {

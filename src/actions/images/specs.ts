@@ -1,6 +1,6 @@
 /** The inputs of the image actions. They contain no secrets and nothing that depends on the operator's machine. */
 
-import type { Host } from "../../runtime/host.js";
+import type { Host, SshHost } from "../../runtime/host.js";
 import type {
   BuiltImage,
   LoadedImage,
@@ -12,6 +12,14 @@ import type {
 export interface LoadImageSpec {
   readonly server: Host;
   readonly images: readonly Pick<LoadedImage, "name" | "id" | "reference" | "archive">[];
+}
+
+/** `pull-image`: pulls an image into one server, unless it exists. */
+export interface PullImageSpec {
+  readonly server: SshHost;
+  readonly reference: string;
+  /** The server of the stack's own registry, if the image is there. */
+  readonly registryServer?: string | undefined;
 }
 
 /** `images:Build`: builds an image unless it exists, and pushes it or loads it into the servers that lack it. */

@@ -2,9 +2,9 @@ import { createHash } from "node:crypto";
 import { logProgress, logWarning } from "../../runtime/scope.js";
 import type { Waiting } from "../../state/actions.js";
 import type { Action } from "../action.js";
+import type { PullLogin } from "../images/pull-login.js";
 import { runningUpdate } from "../running-update.js";
 import type { PreflightSpec } from "../specs.js";
-import type { PullLogin } from "./check-images.js";
 import { countReports, openReports, type PreflightReport, renderReports, worst } from "./report.js";
 import { engineChecks, runPreflights } from "./run.js";
 

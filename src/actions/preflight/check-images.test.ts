@@ -2,7 +2,8 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import { type AddressInfo, connect } from "node:net";
 import { expect, onTestFinished, test } from "vitest";
-import { checkImages, type PullLogin } from "./check-images.js";
+import type { PullLogin } from "../images/pull-login.js";
+import { checkImages } from "./check-images.js";
 
 const image = "m.internal/library/couchdb:3.4.2";
 const login = { address: "m.internal", username: "ann", password: "hunter2?>>" };
