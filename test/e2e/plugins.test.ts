@@ -284,10 +284,7 @@ describe("a stack on the fallback providers, over SSH to a real sshd and Docker"
     set();
     const outcome = await up();
     expect(outcome.code).not.toBe(0);
-    expect(outcome.text).toContain(
-      `a container named ${second} already exists and is not in this stack's state`,
-    );
-    expect(outcome.text).toContain("npx consortium recover update");
+    expect(outcome.text).toContain("is already in use by container");
     expect(docker("inspect", "-f", "{{.Id}}", second)).toBe(before);
     docker("rm", "-f", second);
   });

@@ -251,10 +251,12 @@ function containerCases({ imageId }: DockerFixtures): Case[] {
       type: container,
       inputs: baseWith({ command: ["no-such-program"] }),
       expected: { create: "failed to initialise" },
-      fallback: {
-        seen: { create: "failed" },
-        why: "the container is removed so that the next run recreates it, and the error includes its last log lines",
-      },
+    },
+    {
+      title: "a command with an empty word",
+      type: container,
+      inputs: baseWith({ command: ["echo", ""] }),
+      expected: { create: "failed" },
     },
   ];
 }

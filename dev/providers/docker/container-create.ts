@@ -2,7 +2,6 @@ import type { Fields } from "../rpc/fields.js";
 import type { Operation } from "../rpc/kind.js";
 import { containerSpec } from "./container-spec.js";
 import { DockerError, type Engine, query } from "./engine.js";
-import { inspect } from "./health.js";
 import { pullImage } from "./image.js";
 import type { RegistryLogins } from "./registry.js";
 import { uploadsTar } from "./uploads.js";
@@ -16,6 +15,7 @@ export async function createNamed(
   name: string,
 ): Promise<string> {
   operation.signal.throwIfAborted();
+  if (inputs.texts("command")?.includes("")) throw new Error("values for command may not be empty");
   // Do not cancel this request: Docker would still create the container, and its id would be lost.
   const call = {
     what: `create container ${name}`,
@@ -27,22 +27,11 @@ export async function createNamed(
     return (await engine.json<{ Id: string }>(call)).body.Id;
   } catch (error) {
     if (!(error instanceof DockerError)) throw error;
-    if (error.status === 409) throw await nameConflictError(engine, name, error);
     const image = inputs.requiredText("image");
     if (error.status !== 404 || image.startsWith("sha256:")) throw error;
     await pullImage(engine, registry, operation, image, inputs.text("platform"));
     return (await engine.json<{ Id: string }>(call)).body.Id;
   }
-}
-
-async function nameConflictError(engine: Engine, name: string, cause: DockerError): Promise<Error> {
-  const other = await inspect(engine, name).catch(() => undefined);
-  if (other === undefined) return cause;
-  return new Error(
-    `${engine.server}: a container named ${name} already exists and is not in this stack's state ` +
-      `(id ${other.Id.slice(0, 12)}, image ${other.Config.Image}, created ${other.Created.slice(0, 19)}, ${other.State.Status}). ` +
-      `Nothing was changed. If an earlier run was killed, run npx consortium recover update. Otherwise, remove or rename that container`,
-  );
 }
 
 /** Uploads files into a created container and connects it to its networks. */

@@ -154,11 +154,11 @@ describe("uploads", () => {
 
 describe("images and registries", () => {
   test.each([
-    { name: "busybox", repository: "busybox", registry: "docker.io", version: "latest" },
+    { name: "busybox", repository: "busybox", registry: "registry-1.docker.io", version: "latest" },
     {
       name: "hyperledger/fabric-peer:2.5",
       repository: "hyperledger/fabric-peer",
-      registry: "docker.io",
+      registry: "registry-1.docker.io",
       version: "2.5",
     },
     { name: "10.0.0.1:5000/a/b:1", repository: "10.0.0.1:5000/a/b", registry: "10.0.0.1:5000", version: "1" },
@@ -186,7 +186,7 @@ describe("images and registries", () => {
         address: "r.example.com",
         configFileContent: '{"auths":{"r.example.com":{"auth":"dTI6cDI6eA=="}}}',
       }),
-      new Fields({ address: "docker.io", authDisabled: true }),
+      new Fields({ address: "docker.io", username: "u", password: "p" }),
     ]);
     const decode = (name: string) => {
       const header = logins.header(parseImageName(name))["X-Registry-Auth"];

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { limits, noLimit } from "../../../src/runtime/limits.js";
+import { messageOf } from "../../../src/runtime/ssh/errors.js";
 import type { Fields } from "../rpc/fields.js";
 import { Fields as FieldsOf } from "../rpc/fields.js";
 import {
@@ -16,7 +17,7 @@ import { changedInputs } from "./container-drift.js";
 import { containerFields } from "./container-fields.js";
 import { healthcheck, updateSpec } from "./container-spec.js";
 import { type Engine, query } from "./engine.js";
-import { type Inspected, inspect, lastLines, logs, waitHealthy } from "./health.js";
+import { type Inspected, inspect, logs, waitHealthy } from "./health.js";
 import type { RegistryLogins } from "./registry.js";
 import { checkUploads } from "./uploads.js";
 
@@ -57,9 +58,10 @@ async function create(
   const id = await createNamed(engine, registry, operation, inputs, name);
   try {
     await prepareContainer(engine, operation, inputs, id, name);
-    if (inputs.flag("start") !== false) await start(engine, operation, inputs, id, name);
+    if (inputs.flag("start") !== false) await start(engine, operation, id, name);
   } catch (error) {
-    // Remove the container, because the Pulumi engine will not record it.
+    // The official provider records the container as it is, and a later run does not complete it.
+    if (!operation.signal.aborted) throw new InitError({ id, outputs: {} }, messageOf(error));
     await engine
       .json({
         what: `remove container ${name}`,
@@ -77,13 +79,7 @@ async function create(
   return { id, outputs: { ...created.outputs, ...(await attached(engine, operation, inputs, id)) } };
 }
 
-async function start(
-  engine: Engine,
-  operation: Operation,
-  inputs: Fields,
-  id: string,
-  name: string,
-): Promise<void> {
+async function start(engine: Engine, operation: Operation, id: string, name: string): Promise<void> {
   await engine.json({
     what: `start container ${name}`,
     method: "POST",
@@ -91,13 +87,6 @@ async function start(
     signal: operation.signal,
     allowed: [304],
   });
-  if (inputs.flag("mustRun") === false || inputs.flag("attach") === true) return;
-  const observed = await inspect(engine, id);
-  if (observed === undefined || observed.State.Running || observed.State.Status === "restarting") return;
-  throw new Error(
-    `${engine.server}: container ${name} exited immediately with status ${observed.State.ExitCode}${observed.State.Error === "" ? "" : ` (${observed.State.Error})`} and was removed.` +
-      (await lastLines(engine, id)),
-  );
 }
 
 async function healthy(engine: Engine, operation: Operation, inputs: Fields, id: string): Promise<void> {
@@ -133,7 +122,7 @@ async function read(engine: Engine, operation: Operation, { id, inputs }: Record
   return { inputs: found, outputs: { ...outputsOf(observed), ...found } };
 }
 
-/** Updates limits and the restart policy in place, and starts a stopped container that must run. */
+/** Updates limits and the restart policy in place, and starts a container that a refresh has found stopped. */
 async function update(
   engine: Engine,
   operation: Operation,
@@ -157,14 +146,7 @@ async function update(
       `${engine.server}: container ${name} no longer exists. Run pulumi up --refresh to recreate it`,
     );
   const started = news.flag("mustRun") !== false && news.flag("start") !== false;
-  if (started && !observed.State.Running)
-    await engine.json({
-      what: `start container ${name}`,
-      method: "POST",
-      path: `/containers/${id}/start`,
-      signal,
-      allowed: [304],
-    });
+  if (started && before.flag("mustRun") === false) await start(engine, operation, id, name);
   if (started && news.flag("wait") === true) await healthy(engine, operation, news, id);
   return outputsOf(await inspect(engine, id));
 }

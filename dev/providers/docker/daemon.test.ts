@@ -26,7 +26,6 @@ const operation: Operation = {
   name: "thing",
   signal: new AbortController().signal,
   log: () => {},
-  secrets: [],
 };
 const json = (status: number, body: unknown) => (_: IncomingMessage, response: ServerResponse) => {
   response.writeHead(status, { "content-type": "application/json" }).end(JSON.stringify(body));
@@ -106,53 +105,45 @@ describe("RemoteImage", () => {
     });
   });
 
-  test("a failed pull reports the server, image and remedy, but not the password", async () => {
+  test("a pull that fails after its first progress message gives no cause", async () => {
     responses[pullPath] = (_, response) => {
       response
         .writeHead(200, { "content-type": "application/json" })
         .end('{"status":"Pulling"}\n{"error":"manifest unknown"}\n');
     };
-    const failed = create(image, { name });
-    await expect(failed).rejects.toThrow(`docker.sock: pull image ${name}: manifest unknown. Check that`);
-    await expect(failed).rejects.toThrow(
-      "can reach 10.0.0.1:5000, that the image exists and that registryAuth has the registry's credentials",
-    );
+    await expect(create(image, { name })).rejects.toThrow(/^unable to find or pull image \S+$/);
   });
 
-  test("an image is removed unless keepLocally is set, and an image in use fails with a remedy", async () => {
+  test("an image is removed unless keepLocally is set, and an image in use fails", async () => {
     const recorded = { id: "x", outputs: {} };
     await kind(image).delete?.(operation, { ...recorded, inputs: { name, keepLocally: true } });
     expect(requests).toEqual([]);
     responses[`DELETE /images/${encodeURIComponent(name)}`] = json(409, { message: "image is in use" });
     await expect(kind(image).delete?.(operation, { ...recorded, inputs: { name } })).rejects.toThrow(
-      /image is in use \(Docker returned 409\)\. Set keepLocally: true/,
+      "image is in use",
     );
   });
 });
 
 describe("Container", () => {
-  test("a name conflict changes nothing and reports the existing container and a remedy", async () => {
+  test("a name conflict changes nothing, and gives only Docker's message", async () => {
     responses["POST /containers/create?name=k1"] = json(409, { message: "Conflict" });
-    responses["GET /containers/k1/json"] = json(200, {
-      Id: "0123456789abcdef",
-      Config: { Image: "kafka" },
-      Created: "2026-01-02T03:04:05.6Z",
-      State: { Status: "running" },
-    });
     await expect(create(container, { name: "k1", image: "sha256:1" })).rejects.toThrow(
-      /a container named k1 already exists and is not in this stack's state \(id 0123456789ab, image kafka, created 2026-01-02T03:04:05, running\)\. Nothing was changed\. .*npx consortium recover update/,
+      /create container k1: Conflict \(Docker returned 409\)$/,
     );
-    expect(requests.map(({ at }) => at.split(" ")[0])).toEqual(["POST", "GET"]);
+    expect(requests).toHaveLength(1);
   });
 
-  test("a container that fails to start is removed", async () => {
+  test("a container that fails to start stays in the state, and an update starts it only after a refresh", async () => {
+    const desired = { name: "k1", image: "sha256:1" };
     responses["POST /containers/create?name=k1"] = json(201, { Id: "c1" });
     responses["POST /containers/c1/start"] = json(500, { message: "port is already allocated" });
-    responses["DELETE /containers/c1?force=1&v=1"] = json(204, {});
-    await expect(create(container, { name: "k1", image: "sha256:1" })).rejects.toThrow(
-      "start container k1: port is already allocated (Docker returned 500)",
-    );
-    expect(requests.at(-1)?.at).toBe("DELETE /v1.41/containers/c1?force=1&v=1");
+    await expect(create(container, desired)).rejects.toMatchObject({ created: { id: "c1" } });
+    responses["GET /containers/c1/json"] = json(200, { ...living, State: { Status: "created" } });
+    const update = async (inputs: Props) =>
+      kind(container).update?.(operation, { id: "c1", inputs, outputs: {} }, new Fields(desired));
+    await update(desired);
+    await expect(update({ ...desired, mustRun: false })).rejects.toThrow("port is already allocated");
   });
 
   test("deleting a missing container succeeds", async () => {

@@ -1,6 +1,5 @@
 import type { IncomingMessage } from "node:http";
 import { limits } from "../../../src/runtime/limits.js";
-import { Lines } from "../../../src/runtime/lines.js";
 import type { Exchange, Transport } from "./transport.js";
 
 /** The newest supported Docker API version. For an older daemon, the daemon's API version is used. */
@@ -60,17 +59,6 @@ export class Engine {
   /** Sends a call and returns the response bytes. @throws DockerError */
   async bytes(call: Call): Promise<Buffer> {
     return read(await this.raw(call));
-  }
-
-  /** Sends a call and streams its JSON lines, e.g. pull progress. `line` may throw. @throws DockerError */
-  async lines(call: Call, line: (value: { error?: string; status?: string }) => void): Promise<void> {
-    const response = await this.raw(call);
-    const lines = new Lines();
-    const take = (text: string) => {
-      if (text.trim() !== "") line(JSON.parse(text));
-    };
-    for await (const piece of response) lines.push(String(piece)).forEach(take);
-    take(lines.rest());
   }
 
   /** Sends a call and returns the successful response without reading its body. @throws DockerError */

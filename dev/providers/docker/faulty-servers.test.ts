@@ -101,5 +101,4 @@ test("a call fails if the response is unbounded", async () => {
   });
   const engine = await engineBehind({ socket });
   await expect(engine.json(probe)).rejects.toThrow("response exceeds 1 MiB");
-  await expect(engine.lines(probe, () => {})).rejects.toThrow();
 });

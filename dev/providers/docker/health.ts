@@ -126,7 +126,7 @@ function lastCheck(log: readonly { readonly ExitCode: number; readonly Output: s
 }
 
 /** Formats a container's last log lines for an error message. Returns an empty string if there are none. */
-export async function lastLines(engine: Engine, id: string): Promise<string> {
+async function lastLines(engine: Engine, id: string): Promise<string> {
   try {
     const text = await logs(engine, id, shownLines);
     return text.trim() === "" ? "" : `\nLast log lines:\n${text.trimEnd()}`;

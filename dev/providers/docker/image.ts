@@ -1,9 +1,10 @@
+import { finished } from "node:stream/promises";
 import { limits } from "../../../src/runtime/limits.js";
 import type { Fields } from "../rpc/fields.js";
 import { Fields as FieldsOf } from "../rpc/fields.js";
 import type { Created, Kind, Operation, Recorded } from "../rpc/kind.js";
 import type { Props } from "../rpc/values.js";
-import { DockerError, type Engine, query } from "./engine.js";
+import { type Engine, query } from "./engine.js";
 import { parseImageName, type RegistryLogins } from "./registry.js";
 
 /** The parts of `GET /images/x/json` that are used. */
@@ -39,7 +40,7 @@ async function create(
     await pullImage(engine, registry, operation, name, inputs.text("platform"));
     image = await inspectImage(engine, name, operation.signal);
   }
-  if (image === undefined) throw new Error(`${engine.server}: image ${name} is missing after the pull`);
+  if (image === undefined) throw new Error(`unable to find or pull image ${name}`);
   return { id: image.Id + name, outputs: outputsOf(image, name) };
 }
 
@@ -53,19 +54,13 @@ async function remove(engine: Engine, operation: Operation, { inputs }: Recorded
   const desired = new FieldsOf(inputs);
   if (desired.flag("keepLocally") === true) return;
   const name = desired.requiredText("name");
-  try {
-    await engine.json({
-      what: `remove image ${name}`,
-      method: "DELETE",
-      path: `/images/${encodeURIComponent(name)}${query({ force: desired.flag("forceRemove") })}`,
-      allowed: [404],
-      signal: operation.signal,
-    });
-  } catch (error) {
-    if (error instanceof DockerError && error.status === 409)
-      throw new Error(`${error.message}. Set keepLocally: true for shared images`);
-    throw error;
-  }
+  await engine.json({
+    what: `remove image ${name}`,
+    method: "DELETE",
+    path: `/images/${encodeURIComponent(name)}${query({ force: desired.flag("forceRemove") })}`,
+    allowed: [404],
+    signal: operation.signal,
+  });
 }
 
 async function inspectImage(
@@ -83,7 +78,7 @@ async function inspectImage(
   return status === 404 ? undefined : body;
 }
 
-/** Pulls an image with its registry's credentials. @throws Error with the server, image and remedy */
+/** Pulls an image with its registry's credentials. Like the official provider, it discards the response with its errors. */
 export async function pullImage(
   engine: Engine,
   registry: RegistryLogins,
@@ -92,26 +87,15 @@ export async function pullImage(
   platform: string | undefined,
 ): Promise<void> {
   const image = parseImageName(name);
-  const what = `pull image ${name}`;
-  const remedy = `Check that ${engine.server} can reach ${image.registry}, that the image exists and that registryAuth has the registry's credentials. Alternatively, load the image with docker load`;
-  try {
-    await engine.lines(
-      {
-        what,
-        method: "POST",
-        path: `/images/create${query({ fromImage: image.repository, tag: image.version, platform })}`,
-        headers: registry.header(image),
-        silenceSeconds: limits.pullSilenceSeconds,
-        signal: operation.signal,
-      },
-      ({ error }) => {
-        if (error !== undefined) throw new Error(`${engine.server}: ${what}: ${error}`);
-      },
-    );
-  } catch (error) {
-    if (operation.signal.aborted) throw error;
-    throw new Error(`${error instanceof Error ? error.message : error}. ${remedy}`);
-  }
+  const response = await engine.raw({
+    what: `pull image ${name}`,
+    method: "POST",
+    path: `/images/create${query({ fromImage: image.repository, tag: image.version, platform })}`,
+    headers: registry.header(image),
+    silenceSeconds: limits.pullSilenceSeconds,
+    signal: operation.signal,
+  });
+  await finished(response.resume());
 }
 
 function outputsOf(image: InspectedImage, name: string): Props {

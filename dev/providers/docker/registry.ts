@@ -6,7 +6,7 @@ import type { Fields } from "../rpc/fields.js";
 export interface ImageName {
   /** Everything before the tag or digest, as given. */
   readonly repository: string;
-  /** The registry's host and port; `docker.io` when none is named. */
+  /** The registry's host and port; `registry-1.docker.io` when none is named. */
   readonly registry: string;
   /** Tag or digest; `latest` when neither is given. */
   readonly version: string;
@@ -23,7 +23,7 @@ export function parseImageName(name: string): ImageName {
   const named = repository.includes("/") && (/[.:]/.test(first) || first === "localhost");
   return {
     repository,
-    registry: named ? first : "docker.io",
+    registry: named ? first : "registry-1.docker.io",
     version: digest ?? (tagged ? whole.slice(colon + 1) : "latest"),
   };
 }
@@ -67,9 +67,9 @@ export class RegistryLogins {
   }
 }
 
+/** Like the official provider, this does not know that Docker Hub has several names. */
 function hostOf(address: string): string {
-  const host = address.replace(/^https?:\/\//, "").split("/")[0] ?? address;
-  return /^(index\.|registry-1\.)?docker\.io$/.test(host) ? "docker.io" : host;
+  return address.replace(/^https?:\/\//, "").replace(/\/.*/, "");
 }
 
 function fromConfig(text: string, registry: string): RegistryLogin | undefined {

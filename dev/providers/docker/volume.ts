@@ -2,14 +2,13 @@ import type { Fields } from "../rpc/fields.js";
 import type { Created, Kind, Operation, Recorded } from "../rpc/kind.js";
 import type { Props } from "../rpc/values.js";
 import { labelMap } from "./container-spec.js";
-import { DockerError, type Engine } from "./engine.js";
+import type { Engine } from "./engine.js";
 
 /** The parts of a volume that are used. */
 interface InspectedVolume {
   readonly Name: string;
   readonly Driver: string;
   readonly Mountpoint: string;
-  readonly Labels: Readonly<Record<string, string>> | null;
 }
 
 /** Implements docker.Volume for one daemon. */
@@ -29,7 +28,7 @@ export function volumeKind(engine: () => Engine): Kind {
   };
 }
 
-/** Reuses an existing volume of the same name, like the official provider, and warns if its labels differ. */
+/** Reuses an existing volume of the same name without a word, like the official provider. */
 async function create(engine: Engine, operation: Operation, inputs: Fields): Promise<Created> {
   const name = inputs.requiredText("name");
   const labels = labelMap(inputs.objects("labels"));
@@ -45,12 +44,6 @@ async function create(engine: Engine, operation: Operation, inputs: Fields): Pro
     },
     signal: operation.signal,
   });
-  const other = Object.entries(labels).filter(([label, value]) => body.Labels?.[label] !== value);
-  if (other.length > 0)
-    operation.log(
-      "warning",
-      `${engine.server}: volume ${name} already exists and is reused, but these labels differ: ${other.map(([label]) => label).join(", ")}. Check that the volume's data belongs to this stack`,
-    );
   return { id: body.Name, outputs: outputsOf(body) };
 }
 
@@ -66,21 +59,13 @@ async function read(engine: Engine, operation: Operation, { id }: Recorded) {
 }
 
 async function remove(engine: Engine, operation: Operation, { id }: Recorded): Promise<void> {
-  try {
-    await engine.json({
-      what: `remove volume ${id}`,
-      method: "DELETE",
-      path: `/volumes/${encodeURIComponent(id)}`,
-      allowed: [404],
-      signal: operation.signal,
-    });
-  } catch (error) {
-    if (error instanceof DockerError && error.status === 409)
-      throw new Error(
-        `${error.message}. Remove the container that uses the volume. To find the container, run: docker ps -a --filter volume=${id}`,
-      );
-    throw error;
-  }
+  await engine.json({
+    what: `remove volume ${id}`,
+    method: "DELETE",
+    path: `/volumes/${encodeURIComponent(id)}`,
+    allowed: [404],
+    signal: operation.signal,
+  });
 }
 
 function outputsOf(volume: InspectedVolume): Props {

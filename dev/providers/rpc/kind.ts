@@ -11,8 +11,6 @@ export interface Operation {
   readonly signal: AbortSignal;
   /** Logs a line for the resource. Never pass a secret. */
   readonly log: (severity: "info" | "warning" | "error", text: string) => void;
-  /** Secret strings in the inputs, which messages must not contain. */
-  readonly secrets: readonly string[];
 }
 
 /** The result of a create operation. */

@@ -9,7 +9,7 @@ import { InitError, type Kind, type Operation, type ProviderInstance, type Provi
 import { keepsItsName, merge, outputsOf, pick, revealRecorded, unknowns } from "./outputs.js";
 import { checkResponse, diffResponse } from "./responses.js";
 import { fromStruct, toStruct } from "./struct.js";
-import { mask, type Props, revealProps, secretTexts } from "./values.js";
+import { type Props, revealProps } from "./values.js";
 
 /** The fields of a request that identify its resource. */
 interface ResourceRequest {
@@ -107,12 +107,12 @@ export class Session {
     const inputs = fromStruct(request.getProperties());
     const response = new rpc.CreateResponse();
     if (request.getPreview()) {
-      await this.#preview(kind, request, inputs);
+      await this.#preview(kind, inputs);
       response.setProperties(toStruct(outputsOf(kind, inputs, unknowns(kind.computed))));
       return response;
     }
-    const operation = this.#operation(request, inputs, request.getTimeout());
-    const created = await this.#run(kind, operation, inputs, () =>
+    const operation = this.#operation(request, request.getTimeout());
+    const created = await this.#run(kind, inputs, () =>
       kind.create(operation, new Fields(revealProps(inputs))),
     );
     response.setId(created.id);
@@ -133,10 +133,10 @@ export class Session {
         `${typeOf(request)}: import and get of existing resources are not supported by the fallback provider`,
       );
     if (kind.read === undefined) return response;
-    const operation = this.#operation(request, inputs, 0);
+    const operation = this.#operation(request, 0);
     const recorded = revealRecorded(request.getId(), inputs, outputs);
     const read = kind.read.bind(kind);
-    const found = await this.#run(kind, operation, inputs, () => read(operation, recorded));
+    const found = await this.#run(kind, inputs, () => read(operation, recorded));
     if (found === undefined) return new rpc.ReadResponse();
     response.setInputs(toStruct(merge(inputs, found.inputs)));
     response.setProperties(toStruct(merge(outputs, found.outputs)));
@@ -151,7 +151,7 @@ export class Session {
     const kept = pick(olds, [...kind.computed, ...(kind.readBack ?? [])]);
     const response = new rpc.UpdateResponse();
     if (request.getPreview()) {
-      await this.#preview(kind, request, news);
+      await this.#preview(kind, news);
       response.setProperties(
         toStruct(outputsOf(kind, news, { ...kept, ...unknowns(kind.computedByUpdate ?? []) })),
       );
@@ -159,10 +159,10 @@ export class Session {
     }
     let computed: Props = {};
     if (kind.update !== undefined) {
-      const operation = this.#operation(request, news, request.getTimeout());
+      const operation = this.#operation(request, request.getTimeout());
       const update = kind.update.bind(kind);
       const recorded = revealRecorded(request.getId(), oldInputs, olds);
-      computed = await this.#run(kind, operation, news, () =>
+      computed = await this.#run(kind, news, () =>
         update(operation, recorded, new Fields(revealProps(news))),
       );
     }
@@ -174,20 +174,18 @@ export class Session {
     const kind = this.#kind(typeOf(request));
     if (kind.delete !== undefined) {
       const inputs = fromStruct(request.getOldInputs());
-      const operation = this.#operation(request, inputs, request.getTimeout());
+      const operation = this.#operation(request, request.getTimeout());
       const remove = kind.delete.bind(kind);
       const recorded = revealRecorded(request.getId(), inputs, fromStruct(request.getProperties()));
-      await this.#run(kind, operation, inputs, () => remove(operation, recorded));
+      await this.#run(kind, inputs, () => remove(operation, recorded));
     }
     return new emptyMessage.Empty();
   }
 
-  async #preview(kind: Kind, request: ResourceRequest, inputs: Props): Promise<void> {
+  async #preview(kind: Kind, inputs: Props): Promise<void> {
     const { preview } = kind;
     if (preview && isComplete(inputs))
-      await this.#run(kind, this.#operation(request, inputs, 0), inputs, () =>
-        preview(new Fields(revealProps(inputs))),
-      );
+      await this.#run(kind, inputs, () => preview(new Fields(revealProps(inputs))));
   }
 
   #kind(type: string): Kind {
@@ -199,26 +197,24 @@ export class Session {
     );
   }
 
-  #operation(request: ResourceRequest, inputs: Props, timeoutSeconds: number): Operation {
+  #operation(request: ResourceRequest, timeoutSeconds: number): Operation {
     const urn = request.getUrn();
-    const secrets = secretTexts(inputs);
     const signals = [this.#stop.signal];
     if (timeoutSeconds > 0) signals.push(AbortSignal.timeout(timeoutSeconds * 1000));
     return {
       urn,
       name: urn.split("::").at(-1) ?? urn,
       signal: AbortSignal.any(signals),
-      secrets,
-      log: (severity, text) => this.#log(urn, severity, mask(text, secrets)),
+      log: (severity, text) => this.#log(urn, severity, text),
     };
   }
 
-  /** Runs an operation. Masks secrets in errors and reports initialisation failures to the engine. */
-  async #run<T>(kind: Kind, operation: Operation, inputs: Props, work: () => Promise<T>): Promise<T> {
+  /** Runs an operation, and reports initialisation failures to the engine. */
+  async #run<T>(kind: Kind, inputs: Props, work: () => Promise<T>): Promise<T> {
     try {
       return await work();
     } catch (error) {
-      const text = mask(error instanceof Error ? error.message : String(error), operation.secrets);
+      const text = error instanceof Error ? error.message : String(error);
       if (error instanceof InitError)
         throw new RpcFailure(
           initFailure(error.created.id, outputsOf(kind, inputs, error.created.outputs), inputs, text),

@@ -59,27 +59,3 @@ export function hasSecret(value: Value | undefined): boolean {
   if (Array.isArray(value)) return value.some(hasSecret);
   return isObject(value) && (isSecret(value) || Object.values(value).some(hasSecret));
 }
-
-/** Collects all secret strings in a value, for masking. */
-export function secretTexts(value: Value, inside = false): string[] {
-  if (typeof value === "string") return inside ? [value] : [];
-  if (Array.isArray(value)) return value.flatMap((inner) => secretTexts(inner, inside));
-  if (!isObject(value)) return [];
-  const hidden = inside || isSecret(value);
-  return Object.entries(value).flatMap(([key, inner]) =>
-    key === signatureKey ? [] : secretTexts(inner, hidden),
-  );
-}
-
-/** Minimum length of a masked secret or line. Shorter ones would match ordinary words. */
-const shortestMasked = 6;
-
-/** Replaces each secret, and each line of a secret, with `[secret]`. */
-export function mask(text: string, secrets: readonly string[]): string {
-  const parts = secrets
-    .flatMap((value) => [value, ...value.split(/\r?\n/)])
-    .map((part) => part.trim())
-    .filter((part) => part.length >= shortestMasked)
-    .sort((a, b) => b.length - a.length);
-  return parts.reduce((masked, part) => masked.replaceAll(part, "[secret]"), text);
-}
