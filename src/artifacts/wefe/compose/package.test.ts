@@ -347,6 +347,7 @@ describe("include", () => {
 describe("unsupported values are rejected", () => {
   test.each([
     { keys: "command: sh a.sh && sh b.sh", message: /^cannot be split into words: `&` outside quotes/ },
+    { keys: 'command: redis-server --save ""', message: /^has an empty word/ },
     { keys: "command: []", message: /^clears the image's command/ },
     { keys: "healthcheck: { interval: 5s }", message: /^modifies the image's health check/ },
     { keys: "healthcheck: { test: [curl, a] }", message: /^is not a valid health check/ },

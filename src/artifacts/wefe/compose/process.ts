@@ -10,6 +10,16 @@ export function readCommand(cursor: Cursor): readonly string[] | undefined {
   return cursor.refuse("clears the image's command", "remove it, or specify a command");
 }
 
+/** Reads a service's `command`. Unlike its entrypoint, the Docker provider takes no empty word there. */
+export function readArguments(cursor: Cursor): readonly string[] | undefined {
+  const words = readCommand(cursor);
+  if (!words?.includes("")) return words;
+  return cursor.refuse(
+    "has an empty word, which the Docker provider refuses",
+    "append the words to `entrypoint`, after the image's own entrypoint, and remove `command`",
+  );
+}
+
 function split(cursor: Cursor): readonly string[] | undefined {
   const text = cursor.text();
   const result = text === undefined ? undefined : shellWords(text);

@@ -10,7 +10,7 @@ import type { Lookup } from "./interpolate.js";
 import { type MountContext, readMounts } from "./mounts.js";
 import { readAttachment } from "./network.js";
 import { definedFields, readOptions, readUlimits } from "./options.js";
-import { readCommand, readHealthcheck } from "./process.js";
+import { readArguments, readHealthcheck } from "./process.js";
 
 /** Context for reading a service. */
 export interface ServiceContext extends MountContext {
@@ -48,7 +48,7 @@ export function readService(
     folder: context.folder,
     place: cursor.at,
     platform: keys.platform && readPlatform(keys.platform),
-    command: (keys.command && readCommand(keys.command)) ?? [],
+    command: (keys.command && readArguments(keys.command)) ?? [],
     env: readEnvironment(keys.environment, keys.env_file, context.files, context.lookup),
     hosts: readHosts(keys.extra_hosts),
     ports,
