@@ -69,6 +69,20 @@ test("the explanation of a known error is printed above the log lines", async ()
   ]);
 });
 
+test("a container that was never started is to be recreated, because it may lack files", async () => {
+  const service = {
+    lastLines: async () => "",
+    failedCheck: async () => undefined,
+    state: async () => ({ status: "created", restarts: 0 }),
+  };
+  const unmet = [{ member: "kafka2", condition: "its container is created" }];
+  const text = await failureText(
+    { title: "not ready", reason: "timed out", unmet, watched: quorum.members },
+    { to: async () => service as unknown as ServiceHandle },
+  );
+  expect(text).toContain("run on k2: docker rm prod-kafka2; then run pulumi up --refresh");
+});
+
 const exit = ["registerUnionNode to blockchain failed", "StatusCodeWithException: data already exists"];
 const filler = (count: number) => Array.from({ length: count }, () => "another line");
 const restarted = { status: "running", restarts: 1, startedAt: "2025-06-01T10:00:01.5Z" };

@@ -2,6 +2,7 @@ import { platformOf } from "../../runtime/create-runtime.js";
 import { shortReason } from "../../runtime/exchange.js";
 import type { Runtime, ServiceLocation } from "../../runtime/runtime.js";
 import { logProgress } from "../../runtime/scope.js";
+import { neverStarted } from "../../topology/health/never-started.js";
 import type { UnmetCondition } from "../../topology/health/quorum/rules.js";
 import { type Wait, WaitError, waitUntil } from "./wait.js";
 
@@ -76,7 +77,10 @@ export async function failureText(
         .to({ container, server })
         .then((service) => Promise.all([service.lastLines(), service.failedCheck()]))
         .catch((error: unknown) => [`(cannot be read: ${shortReason(error)})`, undefined] as const);
-      const meaning = meaningOf(lines) ?? (await explainLastExit({ container, server }, runtime));
+      const meaning =
+        meaningOf(lines) ??
+        (await explainLastExit({ container, server }, runtime)) ??
+        (await explainNeverStarted({ container, server }, runtime));
       return [
         ...(meaning === undefined ? [] : [`  ${name}: ${meaning}`]),
         `last log lines of ${container} on ${server.name}:\n${indented(lines)}`,
@@ -118,6 +122,14 @@ export async function explainLastExit(at: ServiceLocation, runtime: Runtime): Pr
     // The caller reports the failure itself.
     return undefined;
   }
+}
+
+async function explainNeverStarted(at: ServiceLocation, runtime: Runtime): Promise<string | undefined> {
+  const state = await runtime
+    .to(at)
+    .then((service) => service.state())
+    .catch(() => undefined);
+  return state?.status === "created" ? neverStarted(at.server.name, at.container) : undefined;
 }
 
 function indented(lines: string): string {

@@ -177,6 +177,11 @@ describe("a container", () => {
     expect(drift?.remedy).toBe("run npx consortium service start kafka1 --stack prod");
   });
 
+  test("that was never started is recreated, because it may lack files", () => {
+    const [drift] = serverDrift(desired, { k1: { ...valid, ...container({ status: "created" }) } });
+    expect(drift?.remedy).toContain("run on k1: docker rm prod-kafka1; then run pulumi up --refresh");
+  });
+
   test("with the stack's label but no role is reported, as by status", () => {
     const { role: _, ...foreign } = kafka;
     expect(

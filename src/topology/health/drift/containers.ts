@@ -1,4 +1,5 @@
 import { byName } from "../../plan/names.js";
+import { neverStarted } from "../never-started.js";
 import type {
   ActualContainer,
   ActualServers,
@@ -42,6 +43,7 @@ function stateOf(
   const { server, name } = desired;
   if (status === "running") return [];
   const remedies: Readonly<Record<string, string>> = {
+    created: neverStarted(server, name),
     paused: `run on ${server}: docker unpause ${name}`,
     restarting: `the container is in a crash loop; run on ${server}: docker logs --tail 50 ${name}`,
   };

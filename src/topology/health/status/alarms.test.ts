@@ -24,6 +24,7 @@ test.each<[Partial<ObservedServer>, ...string[]]>([
   [{ disks: [{ path: "/", sizeKiB: 100, freeKiB: 4, usedPercent: 96, volumes: [] }] }, "bad disk-full"],
   [{ containers: [] }, "bad create-failed"],
   [broker({ status: "exited", startProblem: "no such file" }), "bad create-failed"],
+  [broker({ status: "created" }), "bad create-failed"],
   [broker({ status: "exited" }), "bad stopped"],
   [broker({ status: "restarting" }), "bad start-failed"],
   [broker({ restarts: 1, upSeconds: 5 }), "warn restarted"],

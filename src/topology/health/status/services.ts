@@ -3,6 +3,7 @@ import type { ObservedContainer } from "../../../runtime/docker/container-state.
 import { traitsOf } from "../../networks.js";
 import { shortId } from "../../plan/images/catalogue.js";
 import type { PlannedService } from "../../plan/model/service.js";
+import { neverStarted } from "../never-started.js";
 import { certificateFault, downMembers, isUnobserved } from "../quorum/health.js";
 import type { CommonAlarm } from "./alarms.js";
 import { hibernationOf, type Observation } from "./observed.js";
@@ -63,6 +64,8 @@ function evaluateService(
     return { level: "bad", message: "its pod is starting or terminating", alarm: "unhealthy" };
   if (container.status === "paused")
     return { level: "bad", message: "its container is paused", alarm: "unhealthy" };
+  if (container.status === "created" && container.startProblem === undefined)
+    return { level: "bad", message: neverStarted(service.server, container.name), alarm: "create-failed" };
   if (container.status !== "running") {
     const why = container.outOfMemory ? " (its memory limit was reached)" : "";
     const problem = container.startProblem;
