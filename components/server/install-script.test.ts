@@ -1,8 +1,9 @@
-import { execFileSync } from "node:child_process";
+import { execFileSync, spawn } from "node:child_process";
+import { once } from "node:events";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { afterEach, beforeEach, describe, expect, onTestFinished, test } from "vitest";
 import { stubServer } from "../../test/support/components/stub-server.js";
 import { type PrepareArgs, prepareScript } from "./prepare-script.js";
 
@@ -103,7 +104,56 @@ describe("an existing engine", () => {
   });
 });
 
+test("an engine that fails to start is reported with the end of its journal", () => {
+  stub("dockerd", "");
+  stub("docker", "exit 1");
+  stub("systemctl", '[ "$1" != start ]');
+  stub("journalctl", "echo 'Extension addrtype revision 0 not supported, missing kernel module?'");
+  expect(prepare()).toMatchObject({
+    code: 1,
+    error: expect.stringMatching(/missing kernel module\?\nDocker Engine does not start/),
+  });
+});
+
 describe("with apt", () => {
+  test.each([
+    { command: "apt-get", error: "E: Could not get lock /var/lib/apt/lists/lock. It is held by process 7" },
+    {
+      command: "apt-mark",
+      error: "dpkg: error: dpkg frontend lock was locked by another process with pid 7",
+    },
+  ])("$command is repeated while it is locked, but not for ever", ({ command, error }) => {
+    withApt(["docker.io"]);
+    stub("sleep", "");
+    stub(command, `echo '${error}' >&2; exit 100`);
+    const { code, error: shown } = prepare();
+    expect([code, callsOf(/^sleep/).length]).toEqual([1, 300]);
+    expect(shown).toBe(
+      `${error}\nAnother program has kept ${command} locked for 300 s. When it has ended, run pulumi up again\n`,
+    );
+  });
+
+  test.runIf(existsSync("/usr/bin/apt-get"))(
+    "the real apt-get update outlasts a lock of its lists",
+    async () => {
+      write("lists/partial/empty");
+      write("apt.conf", `Dir "${root}"; Dir::State::Lists "${root}/lists"; Dir::Cache "${root}";\n`);
+      const lock =
+        "import fcntl, sys; fcntl.lockf(file := open(sys.argv[1], 'w'), fcntl.LOCK_EX); print(flush=True); input()";
+      const holder = spawn("python3", ["-c", lock, join(root, "lists/lock")]);
+      onTestFinished(() => void holder.kill());
+      await once(holder.stdout, "data");
+      withApt(["docker.io"]);
+      stub(
+        "apt-get",
+        `[ "$2" != update ] || PATH=/usr/bin APT_CONFIG=${root}/apt.conf /usr/bin/apt-get "$@"`,
+      );
+      stub("sleep", `kill ${holder.pid}`);
+      expect(prepare()).toMatchObject({ code: 0, error: "" });
+      expect(callsOf(/update$/).length).toBeGreaterThan(1);
+    },
+  );
+
   test.each([
     { packages: ["docker.io"], installed: "docker.io", held: "docker.io" },
     { packages: ["docker.io", "docker-cli"], installed: "docker.io docker-cli", held: "docker.io" },
@@ -114,10 +164,11 @@ describe("with apt", () => {
       withApt(packages);
       expect(prepare()).toMatchObject({ code: 0, out: "ready: Docker 26.1.5\n" });
       expect(callsOf(/^(apt-get|apt-mark|systemctl)/)).toEqual([
-        "apt-get -o DPkg::Lock::Timeout=300 -qq update",
-        `apt-get -o DPkg::Lock::Timeout=300 -qq -y install ${installed}`,
+        "apt-get -qq update",
+        `apt-get -qq -y install ${installed}`,
         `apt-mark hold ${held}`,
         "systemctl enable docker",
+        "systemctl reset-failed docker",
         "systemctl start docker",
       ]);
       expect(read("var/lib/consortium/prod/markers/engine").split("\n")[1]).toBe(`held ${held}`);
@@ -199,6 +250,7 @@ describe("from an archive", () => {
       "groupadd --system docker",
       "systemctl daemon-reload",
       "systemctl enable docker",
+      "systemctl reset-failed docker",
       "systemctl start docker",
     ]);
     expect(read("etc/systemd/system/docker.service")).toContain("\nExecStart=/opt/docker/bin/dockerd\n");
@@ -208,8 +260,8 @@ describe("from an archive", () => {
 
   test.each([
     {
-      programs: { dockerd: dockerd("19.03.15"), runc: "" },
-      message: "has Docker 19.03.15. Use 20.10 or later",
+      programs: { dockerd: dockerd("20.10.9"), runc: "" },
+      message: "has Docker 20.10.9. Use 20.10.10 or later",
     },
     { programs: { dockerd: "exit 126", runc: "" }, message: "does not run on this server" },
     { programs: { dockerd: dockerd("26.1.5") }, message: "has no docker/runc" },

@@ -6,7 +6,7 @@ import {
   snapRefusal,
 } from "../../src/actions/server/engine.js";
 import { quote } from "../../src/runtime/ssh/quote.js";
-import { oldestEngine } from "../../src/topology/plan/engine-range.js";
+import { oldestUnpatchedEngine } from "../../src/topology/plan/engine-range.js";
 import type { DockerInstallation } from "../../src/topology/plan/model/server.js";
 
 export interface InstallArgs {
@@ -52,13 +52,21 @@ export function installCommands(args: InstallArgs, root: string): string {
     "fi",
     `rm -rf ${unfinished}`,
     "responds() { docker version --format '{{.Server.Version}}' >/dev/null 2>&1; }",
+    "start_engine() {",
+    "  if ! has_systemd; then service docker start; return; fi",
+    // After three failures, systemd refuses to start the unit for a minute.
+    "  systemctl reset-failed docker 2>/dev/null || :",
+    "  systemctl start docker",
+    "}",
+    "fail_with_log() {",
+    `  if has_systemd; then journalctl -q -t dockerd -n 4 -o cat; else tail -n 4 ${at("/var/log/docker.log")}; fi >&2 </dev/null || :`,
+    `  fail "$1. Its last log lines are above; for more, see journalctl -u docker or /var/log/docker.log"`,
+    "}",
     "if ! responds; then",
-    "  if has_systemd; then systemctl start docker >&2",
-    "  else service docker start >&2",
-    "  fi",
+    `  start_engine >&2 || fail_with_log "Docker Engine does not start"`,
     "  left=${start_seconds:=60}",
     "  until responds; do",
-    `    [ "$left" -gt 0 ] || fail "Docker Engine was started, but does not respond after $start_seconds s; see: journalctl -u docker, /var/log/docker.log"`,
+    `    [ "$left" -gt 0 ] || fail_with_log "Docker Engine was started, but does not respond after $start_seconds s"`,
     "    left=$((left - 1))",
     "    sleep 1",
     "  done",
@@ -101,15 +109,30 @@ function useProxy(
   ];
 }
 
+/** cloud-init and apt-daily hold apt's locks on a new server. `DPkg::Lock::Timeout` would cover only one of the three. */
+const whenUnlocked = `when_unlocked() {
+  left=\${lock_seconds:=300}
+  until said=$("$@" 2>&1 </dev/null); do
+    case $said in
+      *"Could not get lock"*|*"locked by another process"*) ;;
+      *) printf '%s\\n' "$said" >&2; return 1 ;;
+    esac
+    [ "$left" -gt 0 ] || fail "$said
+Another program has kept $1 locked for $lock_seconds s. When it has ended, run pulumi up again"
+    left=$((left - 1))
+    sleep 1
+  done
+}`;
+
 // The package managers get no standard input, which holds the rest of the script.
 const fromPackages = `${findEnginePackage}
 offline="Behind a proxy, set docker.httpProxy. Without a package repository, set docker.archive"
-apt_get() { apt-get -o DPkg::Lock::Timeout=300 -qq "$@" >&2 </dev/null; }
+${whenUnlocked}
 if has apt-get; then
   # The docker.io package pulls in needrestart, which must not restart unrelated services.
   export DEBIAN_FRONTEND=noninteractive NEEDRESTART_MODE=l
-  if has dockerd; then dpkg --configure -a >&2 </dev/null; fi
-  apt_get update || fail "apt-get update failed. $offline"
+  if has dockerd; then when_unlocked dpkg --configure -a; fi
+  when_unlocked apt-get -qq update || fail "apt-get update failed. $offline"
 elif has dnf; then
   dnf -q -y makecache >&2 </dev/null || fail "dnf makecache failed. $offline"
 fi
@@ -119,8 +142,8 @@ if [ "$manager" = apt ]; then
   client=
   # Since Debian 13, docker.io only recommends the client.
   if [ "$package" = docker.io ] && [ -n "$(apt_version docker-cli)" ]; then client=docker-cli; fi
-  apt_get -y install "$package" $client || fail "apt-get could not install $package. $offline"
-  apt-mark hold "$package" >/dev/null
+  when_unlocked apt-get -qq -y install "$package" $client || fail "apt-get could not install $package. $offline"
+  when_unlocked apt-mark hold "$package"
   held=$package
 else
   dnf -q -y install "$package" >&2 </dev/null || fail "dnf could not install $package. $offline"
@@ -162,7 +185,7 @@ for name in docker dockerd containerd runc; do
 done
 version=$(${unpacked}/dockerd --version) || fail "dockerd of docker.archive does not run on this server. Use the archive for $(uname -m)"
 version=\${version#Docker version }
-[ "$(printf '%s\\n' ${oldestEngine} "$version" | sort -V | head -n 1)" = ${oldestEngine} ] || fail "docker.archive has Docker \${version%%,*}. Use ${oldestEngine} or later"
+[ "$(printf '%s\\n' ${oldestUnpatchedEngine} "$version" | sort -V | head -n 1)" = ${oldestUnpatchedEngine} ] || fail "docker.archive has Docker \${version%%,*}. Use ${oldestUnpatchedEngine} or later"
 mkdir -p ${at(binaries)} ${at("/usr/bin")}
 cp -f ${unpacked}/* ${at(binaries)}
 if has restorecon; then restorecon -R ${at(dirname(binaries))}; fi

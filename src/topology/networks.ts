@@ -3,7 +3,7 @@ import { fiscoNetworkType } from "./fisco/network-type.js";
 import { monitoringClient } from "./health/exports.js";
 import type { QuorumRules } from "./health/quorum/rules.js";
 import type { NetworkType, PlannedExport } from "./network-type.js";
-import { type EngineRange, oldestEngine } from "./plan/engine-range.js";
+import { type EngineRange, oldestEngine, threadsDenied } from "./plan/engine-range.js";
 import { registryPhase, registryRole, registryTraits } from "./plan/images/registry-role.js";
 import { defaultLifetime, type Lifetime } from "./plan/model/lifetime.js";
 import type { Plan } from "./plan/model/plan.js";
@@ -67,8 +67,8 @@ export function enginesOf(plan: Plan): EngineRange {
 
 /** Returns the explanation for a log that matches a known exit cause. */
 export function explainExitLog(log: string): string | undefined {
-  return networkTypes.flatMap(({ exitReasons = [] }) => exitReasons).find(({ pattern }) => pattern.test(log))
-    ?.explanation;
+  const reasons = [threadsDenied, ...networkTypes.flatMap(({ exitReasons = [] }) => exitReasons)];
+  return reasons.find(({ pattern }) => pattern.test(log))?.explanation;
 }
 
 /** Returns the validity of the leaf certificates that `pulumi up` renews. */

@@ -10,10 +10,10 @@ command:local:Command:
   orderer3.example.com-quorum-check: 7088199c0a8ba93b
   peer0.org1.example.com-quorum-check: cd5c3faf59572936
   records-check: 90e8cdfba696191d
-  s1-prepare: 145d52c292b528ea
-  s2-prepare: d66bb748c8d831fd
-  s3-prepare: cf0e26cc34faf74e
-  s4-prepare: d0cc1bba2e926d48
+  s1-prepare: 4482925f875a2d62
+  s2-prepare: 358e4863041be3b8
+  s3-prepare: 799be755e89ce201
+  s4-prepare: 7eceaecad6a5171c
 consortium:fabric:AnchorPeers:
   mychannel-anchors-Org1: 6a829c856cba5170
   mychannel-anchors-Org5: 4de4a282d7881730

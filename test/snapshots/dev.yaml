@@ -9,10 +9,10 @@ command:local:Command:
   orderer2.example.com-quorum-check: b9dafbfea725b0b2
   peer0.org1.example.com-quorum-check: 59703b3190bec9b4
   records-check: 3ed509d02c9f0fde
-  s1-prepare: 16cafaeceee3a0f3
-  s2-prepare: b147f93dfdc6341f
-  s3-prepare: 60cc6aa55ef2df52
-  s4-prepare: 10ced679e2c81ba8
+  s1-prepare: 3552d7196ec9dd86
+  s2-prepare: b4bb7cf13ef3f95e
+  s3-prepare: dd786565c67067b5
+  s4-prepare: d46eb938f44fd8db
 consortium:fabric:AnchorPeers:
   mychannel-anchors-Org1: dcc28c7987c6c8e0
   mychannel-anchors-Org5: 678c0eb37b04e8f7

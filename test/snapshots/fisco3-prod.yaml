@@ -1,16 +1,16 @@
 command:local:Command:
-  a1-prepare: cf341d3d86011972
-  a2-prepare: c8a1d008327f360c
+  a1-prepare: 73402d2653e4c076
+  a2-prepare: cbc695d93b9a4e27
   auditor0-quorum-check: 0def166a93920042
   auditor1-quorum-check: 2d9b2c4c75256dae
-  b1-prepare: 4b543bb09ccccab5
-  b2-prepare: 93d4d0b3c0ca5125
+  b1-prepare: cde4784c02f34c57
+  b2-prepare: 0ad9ba12d5e2be3d
   bank0-quorum-check: d26689e3e96bc329
   bank1-quorum-check: 87d7df65eeed3b28
-  c1-prepare: 7f0cef307e784d5b
-  c2-prepare: 3fda60c2c912131b
-  d1-prepare: 2098997b491a6da5
-  d2-prepare: f5e91b38f7e71751
+  c1-prepare: e055022c41daccdf
+  c2-prepare: 0907e2d2f3cb8214
+  d1-prepare: a29b13010b0c3500
+  d2-prepare: b6db8edee2124f78
   destroy-check: c31e9699e51d3866
   exchange0-quorum-check: 3d333480f32b3a35
   exchange1-quorum-check: 044835bcffdbf408

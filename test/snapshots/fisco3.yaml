@@ -1,8 +1,8 @@
 command:local:Command:
-  a1-prepare: 8f0e1ef49730a002
-  a2-prepare: 537e89e52771c181
-  a3-prepare: 903f503b5a275e39
-  a4-prepare: 9d480022e56fdd07
+  a1-prepare: e06ff39f7723a469
+  a2-prepare: d547b24dd80e4bb5
+  a3-prepare: c3944f6a1adb1299
+  a4-prepare: 7ae996a7242341cf
   data-check: badef56b54aff021
   destroy-check: cbfe162c71c664a6
   network-teardown: 1cae543cb1132ad9

@@ -1,10 +1,10 @@
 command:local:Command:
   data-check: 6e0a6126a1508b99
   destroy-check: 79f43a78b2a9a63a
-  f1-prepare: 771d0d9710bb9c97
-  f2-prepare: 9451f3bc223cd842
-  f3-prepare: 4e94c7d618ae4cb0
-  f4-prepare: cc57c13d6b641556
+  f1-prepare: d6582cba20426233
+  f2-prepare: 49b091cc6ef20b64
+  f3-prepare: 52ed6c694e15580b
+  f4-prepare: 4b7ce6c125c328b3
   network-teardown: fd7ca5b612af526c
   node0-quorum-check: e800c758ee1220bd
   node1-quorum-check: 5bf439ce0fdc5221

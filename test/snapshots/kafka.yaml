@@ -1,8 +1,8 @@
 command:local:Command:
-  b1-prepare: 9898805ef9b04437
-  b2-prepare: 185347307508242a
-  b3-prepare: d6a7113beae76b96
-  b4-prepare: ddeafa18df88b1ef
+  b1-prepare: 7ff47b9b4e3dfef7
+  b2-prepare: 99c608191e5996b8
+  b3-prepare: b26076f6b71b7d9b
+  b4-prepare: 6b4b99b16992cb7c
   bar.org5.example.com-quorum-check: a2717ea009b39f65
   data-check: be93a6fcb8a3c791
   destroy-check: f7b0834243550318
@@ -72,7 +72,7 @@ consortium:gate:InSync:
   zookeeper2-in-sync: 622d611c44884bee
   zookeeper3-in-sync: 2a681581ceb5e16e
 consortium:gate:Preflight:
-  preflight: 62034a901bad32a2
+  preflight: fc2159ba0816463c
 consortium:gate:Ready:
   kafka-ready: 1402bbddeaf0712a
   orderers-ready: 55dca6d522c9b2de

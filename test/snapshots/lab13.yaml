@@ -4,28 +4,28 @@ command:local:Command:
   destroy-check: 01a45665a2c169d6
   fabric-teardown: e53e3eb0ae3c30e6
   foo27.org5.example.com-quorum-check: 047055c95164f3fb
-  k1-prepare: 88b07443cc08a055
-  k2-prepare: 7fbdc65c932b6a49
-  k3-prepare: 70ee9987239b0b87
-  k4-prepare: cb0a329b3d442a4e
+  k1-prepare: aa84aca20731172d
+  k2-prepare: c004dfb34b8bf7c9
+  k3-prepare: 018a77f7d541e1f4
+  k4-prepare: e3285a5292cbe449
   kafka1-quorum-check: 8f4d5c254eeca7a9
   kafka2-quorum-check: 4fe5f80f22060a4d
   kafka3-quorum-check: 9d3709f640f2f84d
   kafka4-quorum-check: f32a13f957199835
-  o1-prepare: b2669718607dd1f6
-  o2-prepare: acef18312890eea1
-  o3-prepare: b87d63517d6356ab
+  o1-prepare: aec4c9fdf3f75274
+  o2-prepare: f4826f7fdb549289
+  o3-prepare: 54b218b64ef4273a
   orderer0.example.com-quorum-check: 265c164f2d556ec6
   orderer1.example.com-quorum-check: 57b44f380c171251
   orderer2.example.com-quorum-check: 9dc77e76034d8f08
-  p1-prepare: 19d45e700b9fd5bf
-  p2-prepare: 7880f9f4e5d255f4
-  p3-prepare: 2e0e79caf6209b87
+  p1-prepare: 6d9e2fc5104c01a7
+  p2-prepare: b4279c2d1a282bc3
+  p3-prepare: 8682f2aa7e44716a
   peer0.org1.example.com-quorum-check: 6522d9947b9f05b9
   records-check: 04be0d6330867b2e
-  zk1-prepare: 4affdc2487c49fc6
-  zk2-prepare: d04a0c62fa32142a
-  zk3-prepare: c4c7fbc3659a5c9e
+  zk1-prepare: f1fc877ba5e93510
+  zk2-prepare: e73dc52eb511e5ff
+  zk3-prepare: f3f55b5379f7d5bd
   zookeeper1-quorum-check: 112f7c336252a96a
   zookeeper2-quorum-check: 200530b1fde43b81
   zookeeper3-quorum-check: 2370b1af1b9af8e1
@@ -81,7 +81,7 @@ consortium:gate:InSync:
   zookeeper2-in-sync: 148332c5ddaa590d
   zookeeper3-in-sync: 844e85ee90e3e7b9
 consortium:gate:Preflight:
-  preflight: 2f14b4605e62843a
+  preflight: 24eb0a58ecc39af9
 consortium:gate:Ready:
   kafka-ready: 07b0fdba70ee7d6e
   orderers-ready: d687fccd2ea94070

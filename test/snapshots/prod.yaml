@@ -3,27 +3,27 @@ command:local:Command:
   destroy-check: 55b4a5344adeca65
   fabric-teardown: 8e00d1247804aa37
   foo27.org5.example.com-quorum-check: 8013f1120cc8c3ff
-  k1-prepare: d7832c6691a2cbde
-  k2-prepare: 49c33261e17f84f0
-  k3-prepare: 92d34fb4db8b3ce9
-  k4-prepare: bf5ee49f0c6bb256
+  k1-prepare: 8afcc50ecef0be96
+  k2-prepare: 92d6d0864c267352
+  k3-prepare: d721643191004932
+  k4-prepare: 701752b581f2c788
   kafka1-quorum-check: 01353266bf4ffea5
   kafka2-quorum-check: 5096b4f447b83ab2
   kafka3-quorum-check: 73a323f744c49175
   kafka4-quorum-check: ed713556bf6f556c
-  o1-prepare: cccec9d5d96a1efd
-  o2-prepare: f689ad5b6f2b89fc
-  o3-prepare: c80063e1db9ed23d
+  o1-prepare: 8a65469c9fa238f9
+  o2-prepare: 16bf654d416e3637
+  o3-prepare: e79379b69dac4f82
   orderer0.example.com-quorum-check: 2ba5ad6f6e365bde
   orderer1.example.com-quorum-check: 2c4ac20acabe8d4f
   orderer2.example.com-quorum-check: 330dd2b18dca4bee
-  p1-prepare: 7a44b2490e14905e
-  p2-prepare: 9dcc9fd1d532412b
-  p3-prepare: ad049aff66d30564
+  p1-prepare: 342bd8efb42a3c54
+  p2-prepare: 33287c271d142935
+  p3-prepare: 87cebe8b1f40859b
   peer0.org1.example.com-quorum-check: 0fb9d0b84f73870e
-  zk1-prepare: 1b16d0343bebe3b4
-  zk2-prepare: b32ca72c3f7a0a5c
-  zk3-prepare: a79cb08ac3e94d08
+  zk1-prepare: 2e7dbf05675cc2a8
+  zk2-prepare: a580452771d21f56
+  zk3-prepare: a6ff76ccdb7714c6
   zookeeper1-quorum-check: e5b2124c318a37c5
   zookeeper2-quorum-check: a01009380cd05932
   zookeeper3-quorum-check: fe1a719370caca36
@@ -79,7 +79,7 @@ consortium:gate:InSync:
   zookeeper2-in-sync: 05903ab80e18bc8e
   zookeeper3-in-sync: fed90a8e2316a1d6
 consortium:gate:Preflight:
-  preflight: 1b80f43af8963a71
+  preflight: eb2d65446052766c
 consortium:gate:Ready:
   kafka-ready: 45adef91cfb0ffec
   orderers-ready: d7fbce9a870eef88

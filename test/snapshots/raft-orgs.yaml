@@ -9,10 +9,10 @@ command:local:Command:
   orderer1.example.com-quorum-check: a12a898f8f640995
   peer0.org1.example.com-quorum-check: 755bf8f1e5ab7ff5
   records-check: 59ac45dd0d628763
-  s1-prepare: 05b9153f0e8f3326
-  s2-prepare: 1f68884f6fbc6947
-  s3-prepare: 59b41e27a0fd6f80
-  s4-prepare: 529263ad1591e37e
+  s1-prepare: 35c79943c8c6b976
+  s2-prepare: d814c5eb41944f55
+  s3-prepare: 13c55362fdce126a
+  s4-prepare: 4d93b88efa598273
 consortium:fabric:AnchorPeers:
   mychannel-anchors-Org1: d72489ce6ba25cb9
   mychannel-anchors-Org5: 27714047ac0204d1

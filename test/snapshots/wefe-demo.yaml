@@ -1,13 +1,13 @@
 command:local:Command:
   data-check: 43f36127ddc8afb6
   destroy-check: 5b09cb20c7d86de9
-  m1-prepare: 59269b1561ca98c9
+  m1-prepare: 558b4e4aa6144503
   m1-wefe-files: de6ea1d1d26f0b98
   network-teardown: 981d285a3cea2f6d
   node0-quorum-check: 3a1bc804c2c35299
   node1-quorum-check: b3a542a2d568adba
   records-check: 43f36127ddc8afb6
-  u1-prepare: a7a1aeab279e84e1
+  u1-prepare: 2283c149be8df645
   u1-wefe-files: 645807b90a76f74a
 consortium:fisco:ChainRecord:
   fisco-record: 459f5fbad5e340f9

@@ -1,20 +1,20 @@
 command:local:Command:
   destroy-check: a4a3ee2b65b45946
-  f1-prepare: a28c979893ca6c59
-  f2-prepare: cd4f391d44caeeff
-  f3-prepare: 4857de0542e2069a
-  m1-prepare: fc173bb3dfc599a8
+  f1-prepare: cd85b9ea3d760191
+  f2-prepare: 89cbfcf6b457847a
+  f3-prepare: 6582969f952938db
+  m1-prepare: 6ab71d97abc36bb4
   m1-wefe-files: 916788bc3e82595b
-  m2-prepare: 2455c3f086bdc155
+  m2-prepare: b37a7fdfa8771b88
   m2-wefe-files: ded60ce19f298099
-  m3-prepare: dc5a5e67d16843d7
+  m3-prepare: abf265dd6b6b2620
   m3-wefe-files: 051cb3d03901fc18
   network-teardown: 3449b41cc759b909
   node0-quorum-check: f7443e0c75d0909e
   node1-quorum-check: 9bfda290b3f2e330
   node2-quorum-check: ecc3bac1ce5a5fa5
   node3-quorum-check: 35b36f63c7e9a727
-  u1-prepare: d132cd26c87cc8a3
+  u1-prepare: 2913343010029df9
   u1-wefe-files: d4ce5bf69a3616ac
 consortium:fisco:ChainRecord:
   fisco-record: 90b07e41d87b36ab

@@ -75,7 +75,12 @@ export const checks = {
   engine: {
     passes:
       "a supported version of Docker Engine and its client are installed, or installable with apt, dnf or `docker.archive`",
-    warns: "Docker Engine is not installed, and the package manager has no package lists to check",
+    warns:
+      "Docker Engine is older than 20.10.10, or it is not installed and the package manager has no package lists to check",
+  },
+  "kernel module": {
+    passes:
+      "Docker Engine is running, or the kernel has the module `xt_addrtype`, which it needs to start. Shown only if it fails",
   },
   "docker API": { passes: "if Docker Engine is running, its API responds to the SSH user" },
   limit: {

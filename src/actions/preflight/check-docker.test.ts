@@ -10,6 +10,8 @@ const { running: _, ...notRunning } = facts;
 
 test.each<{ known: Partial<Facts>; archive?: string; archiveError?: string; row: string }>([
   { known: { engineState: "stopped", engine: "20.10.24" }, row: "pass 20.10.24, stopped, will be started" },
+  { known: { engineState: "stopped", engine: "20.10.10" }, row: "pass 20.10.10, stopped, will be started" },
+  { known: { engineState: "stopped", engine: "20.10.9" }, row: "warn 20.10.9, stopped, will be started" },
   { known: { engineState: "no-client" }, row: "fail installed, but root has no docker command" },
   {
     known: { engineState: "snap" },
@@ -48,6 +50,14 @@ test.each<{ known: Partial<Facts>; archive?: string; archiveError?: string; row:
     archiveError,
   });
   expect(`${engine?.verdict} ${engine?.found}`).toBe(row);
+});
+
+test("a kernel without xt_addrtype fails, with the package for the running kernel", () => {
+  const known = { ...facts, kernelWithoutAddrtype: "6.12.0-55.el10_0.x86_64" };
+  expect(rowOf("kernel module", spec, known, link)).toMatchObject({
+    verdict: "fail",
+    remedy: expect.stringContaining("dnf install kernel-modules-extra-6.12.0-55.el10_0.x86_64"),
+  });
 });
 
 const denied = "sudo: a password is required";

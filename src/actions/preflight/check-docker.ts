@@ -1,6 +1,7 @@
 import { BlockList, isIP } from "node:net";
 import { compareVersions } from "../../protocols/formats/version.js";
 import { quote } from "../../runtime/ssh/index.js";
+import { oldestUnpatchedEngine } from "../../topology/plan/engine-range.js";
 import { snapRefusal } from "../server/engine.js";
 import type { PreflightSpec } from "../specs.js";
 import type { ConnectionFacts, Facts } from "./facts.js";
@@ -13,6 +14,7 @@ export function checkDocker(spec: PreflightSpec, facts: Facts, connection: Conne
     ...checkPrivileges(facts, connection),
     checkTcpForwarding(facts, connection),
     checkEngine(spec, facts, connection),
+    ...checkKernelModule(facts),
     ...checkSocketForwarding(facts),
     ...checkApi(facts, connection),
     ...checkProxy(spec, facts),
@@ -101,8 +103,17 @@ function checkSocketForwarding({ sshd }: Facts): PreflightRow[] {
 function checkEngine(spec: PreflightSpec, facts: Facts, connection: ConnectionFacts): PreflightRow {
   const { minimum, reason } = spec.engine;
   const desired = `Docker ${minimum} or later (${reason})`;
-  const hasVersion = (version: string, state: string, remedy: string) =>
-    passIf(compareVersions(version, minimum) >= 0, "engine", `${version}, ${state}`, desired, remedy);
+  const hasVersion = (version: string, state: string, remedy: string) => {
+    const found = `${version}, ${state}`;
+    if (compareVersions(version, minimum) < 0) return fail("engine", found, desired, remedy);
+    if (compareVersions(version, oldestUnpatchedEngine) >= 0) return pass("engine", found, desired);
+    return warn(
+      "engine",
+      found,
+      `Docker ${oldestUnpatchedEngine} or later`,
+      "upgrade Docker Engine, unless your distribution has added the system call clone3 to its seccomp profile. Without that, current images cannot create threads",
+    );
+  };
   const upgrade = `upgrade Docker Engine to ${minimum} or later`;
   const elsewhere =
     "add Docker's package repository to the server, or set docker.archive to Docker's static binaries";
@@ -171,6 +182,12 @@ function checkEngine(spec: PreflightSpec, facts: Facts, connection: ConnectionFa
         desired,
         `run ${refresh} on the server to check whether Docker Engine can be installed`,
       );
+}
+
+function checkKernelModule({ kernelWithoutAddrtype: release }: Facts): PreflightRow[] {
+  if (release === undefined) return [];
+  const remedy = `install the running kernel's netfilter modules. On RHEL 10 and its rebuilds, run as root: dnf install kernel-modules-extra-${release}`;
+  return [fail("kernel module", "xt_addrtype is missing", "installed, because dockerd needs it", remedy)];
 }
 
 /** Checks that the SSH user can reach the Docker API. Skipped if another check explains why it cannot. */

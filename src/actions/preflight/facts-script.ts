@@ -32,6 +32,15 @@ export const requiredCommands = [
   "nsenter",
 ];
 
+/**
+ * Prints the kernel's release if it lacks the module without which dockerd does not start (docker/docker-ce-packaging#1340).
+ * A server that is itself a container has no modules to look at.
+ */
+const netfilterFact = `if [ $engine != running ] && [ ! -d /sys/module/xt_addrtype ] && [ -d "/lib/modules/$(uname -r)" ] && has modprobe; then
+  modprobe -n -q xt_addrtype || echo "no-addrtype $(uname -r)"
+fi
+`;
+
 /** Prints the state of Docker Engine, its proxy settings, or the package that would be installed. */
 const engineFacts = `${detectEngine()}
 ${findEnginePackage}
@@ -54,7 +63,7 @@ case $engine in
 esac
 for name in ${requiredCommands.join(" ")} iptables; do has "$name" || echo "missing $name"; done
 [ -d /run/systemd/system ] || echo "missing systemd"
-`;
+${netfilterFact}`;
 
 /** Prints the CPU features, one line per CPU type. */
 const armFeatures = `sed -n 's/^Features[[:space:]]*: */features /p' /proc/cpuinfo | sort -u

@@ -1,5 +1,8 @@
 import { spawnSync } from "node:child_process";
-import { describe, expect, test } from "vitest";
+import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { describe, expect, onTestFinished, test } from "vitest";
 import { spec } from "../../../test/support/actions/preflight.js";
 import { parseFacts } from "./facts.js";
 import { factsScript } from "./facts-script.js";
@@ -140,4 +143,18 @@ containerd() { printf '%s\\n' "root = '${root}'" "  root = ''"; }\n`;
   const input = stubs + factsScript({ ...spec, dials: [] });
   const { stdout } = spawnSync("/bin/sh", ["-s"], { input, encoding: "utf8" });
   expect(parseFacts(stdout).imageDisk?.path).toBe(measured);
+});
+
+test.each([
+  { engine: "false", modprobe: "false", reported: "6.12.0" },
+  { engine: "false", modprobe: "true", reported: undefined },
+  { engine: "true", modprobe: "false", reported: undefined },
+])("if docker is $engine and modprobe $modprobe, the kernel without the module is $reported", (row) => {
+  const root = mkdtempSync(join(tmpdir(), "modules-"));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  mkdirSync(join(root, "lib/modules/6.12.0"), { recursive: true });
+  const stubs = `docker() { ${row.engine}; }; modprobe() { ${row.modprobe}; }; uname() { echo 6.12.0; }\n`;
+  const input = stubs + factsScript({ ...spec, dials: [] }).replaceAll(/\/(lib|sys)\/module/g, `${root}$&`);
+  const { stdout } = spawnSync("/bin/sh", ["-s"], { input, encoding: "utf8" });
+  expect(parseFacts(stdout).kernelWithoutAddrtype).toBe(row.reported);
 });

@@ -13,6 +13,8 @@ export interface Facts {
   readonly kernel: string;
   /** The commands that the server lacks, and `systemd` if that is not running. */
   readonly missing: readonly string[];
+  /** The release of the running kernel, if the engine is not running and the module `xt_addrtype` is not installed. */
+  readonly kernelWithoutAddrtype?: string;
   /** `ID` and `VERSION_ID` of os-release, e.g. `debian 12`. */
   readonly os: string;
   /** Output of `uname -m`. */
@@ -170,6 +172,7 @@ export function parseFacts(printed: string): Facts {
     os: one("os"),
     kernel: one("kernel"),
     missing: all("missing"),
+    ...optional("kernelWithoutAddrtype", "no-addrtype"),
     arch: one("arch"),
     cpus: Number(one("cpus")),
     memoryMiB: Math.floor(Number(one("memory-kib")) / 1024),
