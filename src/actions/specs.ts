@@ -202,6 +202,8 @@ export interface PreflightSpec {
     /** `published` is set for a port that Docker publishes from a bridge network. */
     readonly ports: readonly { readonly port: number; readonly published?: true }[];
   }[];
+  /** The addresses of the servers that accept this server's connections only if they come from its own address. */
+  readonly verifiedBy?: readonly string[];
   /** The stack's own registry, from which the server's engine pulls. */
   readonly registry?: { readonly address: string; readonly port: number };
   /** References of the images that the server pulls from other registries. */

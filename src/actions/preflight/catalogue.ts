@@ -106,6 +106,11 @@ export const checks = {
     passes: "`servers.NAME.listenAddress`, which defaults to `address`, is on one of the server's interfaces",
     warns: "the server cannot reach its own `address`, as behind NAT without hairpinning",
   },
+  "source address": {
+    passes:
+      "if other members compare the source of a connection with its certificate, as in an ensemble with TLS, the server's connections to them come from its `address`. Not checked behind NAT, or without the command `ip`",
+    warns: "the server already runs the stack",
+  },
   claim: { passes: "the server is not owned by a stack with the same name in another Pulumi state" },
   port: {
     passes: "each planned port is free, or used by that service's own container",

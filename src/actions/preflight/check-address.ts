@@ -1,3 +1,4 @@
+import { isIPv6, SocketAddress } from "node:net";
 import type { PreflightSpec } from "../specs.js";
 import type { Facts } from "./facts.js";
 import { fail, type PreflightRow, pass, warn } from "./report.js";
@@ -22,4 +23,19 @@ export function checkAddress({ server }: PreflightSpec, { addresses, reachabilit
     return [pass("listen address", listenAddress, desired)];
   const remedy = `enable hairpin NAT, or make ${address} resolve on the server; without that, its services cannot use a registry or each other at this address (docs/guides/networking.md)`;
   return [warn("listen address", `${address} from the server itself: ${own}`, `${address} responds`, remedy)];
+}
+
+/** Checks that connections leave from the advertised address. Behind NAT, the server cannot know what others see. */
+export function checkSource({ server, stack }: PreflightSpec, facts: Facts): PreflightRow[] {
+  const { name, address, listenAddress } = server;
+  const { sources, addresses, containers } = facts;
+  if (!sources || (listenAddress !== undefined && !addresses?.includes(address))) return [];
+  const canonical = isIPv6(address) ? new SocketAddress({ address, family: "ipv6" }).address : address;
+  const desired = `connections come from ${address}, as in the certificates`;
+  const [to, source] = Object.entries(sources).find(([, from]) => from !== canonical) ?? [];
+  if (source === undefined) return [pass("source address", address, desired)];
+  // A server that already runs the stack may be accepted by its name in reverse DNS.
+  const row = containers.some((one) => one.stack === stack) ? warn : fail;
+  const remedy = `set servers.${name}.address to ${source}, or give the server's route to ${to} the option src ${address}`;
+  return [row("source address", `connections to ${to} come from ${source}`, desired, remedy)];
 }

@@ -134,6 +134,10 @@ function reachSelf({ server: { name, address, listenAddress }, services }: Prefl
   return own ? `reach ${quote(name)} ${quote(address)} ${own.port} &\n` : "";
 }
 
+/** Returns a line that prints the source address of connections to an address. */
+const sourceFact = (address: string) =>
+  `ip route get ${quote(address)} 2>/dev/null | awk -v to=${quote(address)} '{ for (i = 1; i < NF; i++) if ($i == "src") print "source", to, $(i + 1) }'\n`;
+
 /** Returns a script that prints the architecture and the sizes. It sets `data` to the directory that it has measured. */
 export function hardwareFacts({
   dataRoot,
@@ -164,7 +168,7 @@ echo "kernel $(uname -s)"
 ${spec.armLevel === undefined ? "" : armFeatures}
 ${engineFacts}${limitFacts}${hardwareFacts(spec)}${imageDisk}${directories.map(directoryFacts).join("")}${['"$data"', ...directories.map(quote)].map((path) => readOnlyFact(path) + inodeFact(path)).join("")}
 awk '/32 host LOCAL/ { print "address", above } { above = $2 }' /proc/net/fib_trie 2>/dev/null
-if command -v ss >/dev/null; then
+${(spec.verifiedBy ?? []).map(sourceFact).join("")}if command -v ss >/dev/null; then
   echo "listeners known"
   ss -Hltnp | while read -r state received sent local peer users; do
     pid=\${users#*pid=}; pid=\${pid%%,*}

@@ -63,6 +63,8 @@ export interface Facts {
   readonly running?: string;
   /** The IPv4 addresses of its interfaces, or `undefined` if they cannot be read. */
   readonly addresses?: readonly string[];
+  /** The source address of its connections, by their destination. Read for the spec's `verifiedBy`, if the server has `ip`. */
+  readonly sources?: Readonly<Record<string, string>>;
   /** Listening TCP sockets, or `undefined` when the server has no `ss`. */
   readonly listeners?: readonly Listener[];
   readonly containers: readonly Container[];
@@ -193,6 +195,7 @@ export function parseFacts(printed: string): Facts {
     ...(one("limit") === "" ? {} : { highestLimits: byFirstWord("limit") }),
     ...(one("unisolated") === "" ? {} : { unisolated: all("unisolated") }),
     ...(one("address") === "" ? {} : { addresses: [...new Set(all("address"))] }),
+    ...(one("source") === "" ? {} : { sources: byFirstWord("source") }),
     ...(one("listeners") === "known" ? { listeners: all("listen").map(readListener) } : {}),
     containers: all("container").map((line) => {
       const [id = "", name = "", state = "", stack = "", network = ""] = line.split("|");

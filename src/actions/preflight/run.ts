@@ -9,7 +9,7 @@ import { inProject } from "../../runtime/ssh/local.js";
 import { waitingFor } from "../../runtime/waiting.js";
 import type { PullLogin } from "../images/pull-login.js";
 import type { PreflightSpec } from "../specs.js";
-import { checkAddress } from "./check-address.js";
+import { checkAddress, checkSource } from "./check-address.js";
 import { checkClaims } from "./check-claims.js";
 import { checkDocker } from "./check-docker.js";
 import { checkEngineSettings } from "./check-engine-settings.js";
@@ -82,6 +82,7 @@ async function checkServer(spec: PreflightSpec, access: ImageAccess): Promise<Pr
       ...checkEngineSettings(spec, known),
       ...(facts.dockerApi === undefined ? await checkImages(spec, connect, access) : []),
       ...checkAddress(spec, known),
+      ...checkSource(spec, known),
       ...checkClaims(spec, known),
     ];
     // Without an installed engine, a route that overlaps a subnet cannot be that of the stack's own bridge.

@@ -33,6 +33,19 @@ test("a server's spec lists only its own services and the servers that they conn
   ]);
 });
 
+test.each([
+  { tls: true, others: ["zk2", "zk3"] },
+  { tls: false, others: [] },
+])("with tls: $tls, $others verify the source of a ZooKeeper server, and none that of others", (row) => {
+  const stack = referenceStack();
+  Object.assign(stack.fabric?.ordering ?? {}, { tls: row.tls });
+  const plan = planNetwork(settingsOf(stack), { stack: "prod" });
+  const verifiers = plan.servers
+    .filter(({ name }) => ["zk1", "k1"].includes(name))
+    .flatMap((server) => preflightSpec(plan, server, "3f9a").verifiedBy ?? []);
+  expect(verifiers.map((at) => plan.servers.find(({ address }) => address === at)?.name)).toEqual(row.others);
+});
+
 test("a service change alters the spec of its own server only", () => {
   const planned = (edit: (stack: ReturnType<typeof referenceStack>) => void) => {
     const stack = referenceStack();

@@ -47,6 +47,7 @@ import { approvedBuilds, replacedInPlace, uncheckedBuilds } from "./plan/chainco
 import { material } from "./plan/material.js";
 import { clustersOf } from "./plan/ordering/clusters.js";
 import { exporterClient } from "./plan/ordering/kafka/messaging.js";
+import { sourceVerifiers } from "./plan/ordering/kafka/zookeeper.js";
 import { everyOrderer, everyOrganization, monitorUser, writtenServices } from "./plan/organizations.js";
 import { movedTo, placementsOf, withNodes } from "./plan/placements.js";
 import { fabricPlanner } from "./plan/plan.js";
@@ -201,6 +202,10 @@ export const fabricNetworkType: NetworkType = {
     // Chaincode as a service does not use the Docker API, so there is no upper limit (hyperledger/fabric#5350).
     engines: ({ networks: { fabric } }) =>
       fabric && { minimum: oldestEngine, reason: `Fabric ${fabric.version}, chaincode as a service` },
+    preflight({ services }, server) {
+      const verifiedBy = sourceVerifiers(services, server);
+      return verifiedBy.length > 0 ? { verifiedBy } : {};
+    },
   },
   availability: fabricAvailability,
   status: fabricStatus,

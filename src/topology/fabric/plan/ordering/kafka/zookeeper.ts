@@ -115,3 +115,14 @@ export function planZooKeeper(context: KafkaContext): ZooKeeperMember[] {
 export function connectString(members: readonly ZooKeeperMember[]): string {
   return members.map((m) => `${m.name}:${m.clientPort}`).join(",");
 }
+
+/**
+ * Returns the addresses of the members that compare the source of a server's connections with its member's certificate.
+ * With TLS, every other member does (ZooKeeper 3.8, `ZKTrustManager`).
+ */
+export function sourceVerifiers(services: readonly PlannedService[], server: string): string[] {
+  const members = services.filter(({ role, ports }) => role === "zookeeper" && ports[0]?.authority);
+  const own = members.find((member) => member.server === server);
+  const others = own ? members.filter((member) => member !== own) : [];
+  return [...new Set(others.flatMap(({ ports }) => ports[0]?.address ?? []))];
+}
