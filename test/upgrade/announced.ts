@@ -6,8 +6,8 @@ const replaced: Readonly<Record<string, RegExp>> = {
   "0.3.0/wefe": /^(union|alpha)-/,
 };
 
-/** The peers and orderers of every Fabric network of 0.2.0 and 0.3.0 get new variables. */
-const fabricNode = /^(\w+\.org\d+|orderer\d+)\.example\.com$/;
+/** The peers and orderers of every Fabric network of 0.2.0 and 0.3.0 get new variables, and CouchDB a new setting. */
+const fabricNode = /^((couchdb-)?\w+\.org\d+|orderer\d+)\.example\.com$/;
 
 /** So do the chaincodes. */
 const chaincode = /^(?!couchdb-)\w+(-\w+){2,}\.org\d+\.example\.com$/;

@@ -71,6 +71,15 @@ describe.each(["0.2.0/raft", "0.3.0/raft"])("the new variables in %s", (name) =>
     expect(restartedNodes(update(name, edited).plan, state)).toEqual([]);
   });
 
+  test("only an ordinary update turns off the lockout of CouchDB, which restarts its peer", () => {
+    const filesOf = (plan: Plan | undefined) => plan?.services.find(({ role }) => role === "couchdb")?.files;
+    expect(JSON.stringify(filesOf(update(name, state).plan))).toContain(
+      "[chttpd_auth_lockout]\\nmode = warn",
+    );
+    const repair = update(name, during(state, "recover node", "rebuild"));
+    expect(filesOf(repair.plan)).toEqual(filesOf(appliedPlan(statusIn(state))));
+  });
+
   test("a restore creates the peer as it was, except that it awaits the revocations", () => {
     const peerOf = (plan: Plan | undefined) =>
       plan?.services.find(({ role }) => role === "peer") ?? expect.unreachable();

@@ -29,13 +29,18 @@ describe("unknown databases", () => {
       unfit:
         "holds databases that its peer did not create (mychannel_); a peer needs a dedicated CouchDB that is empty at first start",
     },
-    {
-      what: "with a different password",
-      answers: { "/_all_dbs": { status: 401, body: "{}" } },
-      unfit: "rejects the password that its peer will use",
-    },
   ])("the check of a CouchDB instance $what returns $unfit", async ({ answers, unfit }) => {
     const known: Readonly<Record<string, { status: number; body: string }>> = answers;
-    expect(await findCouchDBProblem(async (path) => known[path] ?? { status: 404, body: "{}" })).toBe(unfit);
+    const found = await findCouchDBProblem(async (path) => known[path] ?? { status: 404, body: "{}" }, "rm");
+    expect(found?.split(".\nIf its data is not needed, rm\n")[0]).toBe(unfit);
   });
+});
+
+test.each([
+  { status: 401, problem: "rejects the password that its peer will use" },
+  { status: 403, problem: "has locked its peer out" },
+])("status $status is about the login, and is no reason to delete data", async ({ status, problem }) => {
+  const found = await findCouchDBProblem(async () => ({ status, body: "{}" }), "docker volume rm");
+  expect(found).toContain(problem);
+  expect(found).not.toContain("docker volume rm");
 });

@@ -14,10 +14,15 @@ export interface CouchDB extends PlannedService {
 /** Login name the peer uses; the password is generated. */
 export const couchdbUser = "fabric";
 
+/** Since 3.4, five wrong logins lock a user out by address. An SSH tunnel has the peer's address, and the peer panics. */
+const noLockout = "[chttpd_auth_lockout]\nmode = warn\n\n";
+
 /** Plans a peer's CouchDB, tuned like Fabric's former image (n=1, q=8, max_dbs_open=8000). */
 export function planCouchDB(context: FabricContext, peer: PeerOnServer): CouchDB {
   const name = `couchdb-${peer.name}`;
   const http = context.ports.allocate(peer.server, rolePorts.couchdb.http);
+  // A repair must not restart the peer of an earlier release, which a change of its CouchDB would.
+  const lockout = context.packages.withoutAwaited?.includes(peer.name) ? "" : noLockout;
   return {
     name,
     container: containerOf(context, name),
@@ -34,7 +39,7 @@ export function planCouchDB(context: FabricContext, peer: PeerOnServer): CouchDB
     files: [
       textFile(
         "/opt/couchdb/etc/local.d/10-consortium.ini",
-        `[chttpd]\nbind_address = ${context.placement.ownAddress()}\nport = ${http}\n\n[couchdb]\nsingle_node = true\nmax_dbs_open = 8000\nmax_document_size = ${sizeLimits.document}\n\n[cluster]\nn = 1\nq = 8\n`,
+        `[chttpd]\nbind_address = ${context.placement.ownAddress()}\nport = ${http}\n\n${lockout}[couchdb]\nsingle_node = true\nmax_dbs_open = 8000\nmax_document_size = ${sizeLimits.document}\n\n[cluster]\nn = 1\nq = 8\n`,
       ),
       // CouchDB writes the password hash to this file at startup, because it is loaded last. The official image makes
       // the file world-readable in the container.
