@@ -58,7 +58,7 @@ connect "$@"
 until greeting; do
   disconnect
   if [ "$SECONDS" -ge "$deadline" ]; then
-    echo "the server closed every connection for 28 s: check sshd's MaxStartups setting and its log" >&2
+    echo "the server closed every connection for 28 s: after failed logins, sshd blocks their address for up to 10 minutes (PerSourcePenalties). Otherwise, check its MaxStartups setting and its log" >&2
     exit 255
   fi
   # Add jitter between retries.

@@ -1,6 +1,8 @@
 import { text } from "node:stream/consumers";
 import { sanitizeStream } from "../runtime/sanitize-stream.js";
+import { inScope, logToStderr } from "../runtime/scope.js";
 import { messageOf } from "../runtime/ssh/errors.js";
+import { SshPool } from "../runtime/ssh/pool.js";
 import { exitWithParent } from "./parent.js";
 import { loadAction } from "./registry.js";
 import { acceptedIn } from "./risks.js";
@@ -9,7 +11,11 @@ async function run(name: string): Promise<string> {
   const action = await loadAction(name);
   const { spec, secrets = {} } = JSON.parse(await text(process.stdin));
   const previous = process.env.PULUMI_COMMAND_STDOUT;
-  const result = await action.run(spec, secrets, previous ? JSON.parse(previous) : undefined, acceptedIn);
+  // One login to a jump host for all servers, because sshd blocks an address after a few rejected ones.
+  const ssh = new SshPool();
+  const result = await inScope({ signal: new AbortController().signal, ssh, log: logToStderr }, () =>
+    action.run(spec, secrets, previous ? JSON.parse(previous) : undefined, acceptedIn),
+  ).finally(() => ssh.close());
   return result === undefined ? "" : `${JSON.stringify(result)}\n`;
 }
 

@@ -53,6 +53,20 @@ test.each([
   expect((await connection).open).toBe(true);
 });
 
+test("a rejected login is not repeated for 10 s, for any server behind that jump host", async () => {
+  const { server, pool, attempts } = await faultyServer();
+  attempts.mockRejectedValueOnce(new SshError("authentication", "rejected"));
+  vi.useFakeTimers({ toFake: ["setTimeout"], shouldAdvanceTime: true });
+  onTestFinished(() => void vi.useRealTimers());
+  for (const user of ["a", "b", "c"])
+    await expect(pool.connection({ ...server.target, user, jump: server.target })).rejects.toThrow(
+      "rejected",
+    );
+  expect(attempts).toHaveBeenCalledTimes(1);
+  vi.advanceTimersByTime(10_000);
+  expect((await pool.connection(server.target)).open).toBe(true);
+});
+
 test("a command gets another login while long ones occupy all sessions", { timeout: 30_000 }, async () => {
   const { server, pool } = await faultyServer();
   const link = pool.link(server.target);

@@ -287,6 +287,6 @@ export function explain(
     );
   return because(
     "handshake",
-    `the SSH handshake failed (${text}). If this is intermittent, the server is limiting concurrent logins: raise MaxStartups in its sshd_config`,
+    `the SSH handshake failed (${text}). After failed logins, sshd blocks their address for up to 10 minutes (PerSourcePenalties), so wait. If this is intermittent, the server is limiting concurrent logins: raise MaxStartups in its sshd_config`,
   );
 }

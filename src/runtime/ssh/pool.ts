@@ -46,6 +46,12 @@ export interface ConnectionOptions extends DialPolicy {
 }
 
 /**
+ * How long a rejected login answers for a server. Since 9.8, sshd adds a penalty of 5 s to a client's address for each
+ * one, and blocks the address once 15 s are outstanding (`PerSourcePenalties`).
+ */
+const rejectionValidMs = 10_000;
+
+/**
  * One SSH connection for each server, shared by all users of the pool. A lost connection is reopened on its next use.
  * Commands are never retried.
  */
@@ -91,7 +97,11 @@ export class SshPool {
     };
     const created = this.#dialOnce(target, options, forget);
     this.#connections.set(key, created);
-    created.catch(forget);
+    created.catch((error: unknown) => {
+      if (error instanceof SshError && error.failure === "authentication")
+        setTimeout(forget, rejectionValidMs).unref();
+      else forget();
+    });
     return created;
   }
 
