@@ -85,6 +85,16 @@ dev is unhealthy: 1 finding, 1 warning
 `);
 });
 
+test("a long message widens only its own row", () => {
+  const message = "waits for a manual step, ".repeat(8).trim();
+  const services = report.services.map((one) => (one.service === "kafka1" ? { ...one, message } : one));
+  expect(statusText({ ...report, services }).split("\n", 3)).toEqual([
+    "SERVICE     SERVER  STATE    HEALTH  UP     RESTARTS  IMAGE",
+    "zookeeper1  h1      running  leader  2h 5m  0         fabric-zookeeper 0123456789ab",
+    `kafka1      h2      exited   ${message}  -      1         fabric-kafka 0123456789ab`,
+  ]);
+});
+
 test("a healthy report for selected services omits the empty sections", () => {
   const [service] = report.services;
   if (!service) throw new Error("no service");

@@ -59,7 +59,8 @@ function services({ services: rows }: StatusReport, paint: Paint): string[] {
     restarts === undefined ? "-" : String(restarts),
     image,
   ]);
-  return table([["SERVICE", "SERVER", "STATE", "HEALTH", "UP", "RESTARTS", "IMAGE"], ...lines], { paint });
+  const header = ["SERVICE", "SERVER", "STATE", "HEALTH", "UP", "RESTARTS", "IMAGE"];
+  return table([header, ...lines], { paint, widestCell: 64 });
 }
 
 function certificates([first, ...more]: readonly CertificateStatus[]): string[] {

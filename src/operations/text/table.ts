@@ -15,6 +15,8 @@ export type Paint = (style: Style, text: string) => string;
 export interface TableOptions {
   /** Prefix of each line. Default "". */
   readonly indent?: string;
+  /** A cell that is wider than this many terminal columns widens only its own row. Default: no limit. */
+  readonly widestCell?: number;
   /** Default {@link plain}. */
   readonly paint?: Paint;
 }
@@ -42,12 +44,14 @@ export function paintFor(stream: NodeJS.WriteStream): Paint {
  */
 export function table(
   rows: readonly (readonly Cell[])[],
-  { indent = "", paint = plain }: TableOptions = {},
+  { indent = "", paint = plain, widestCell = Number.POSITIVE_INFINITY }: TableOptions = {},
 ): string[] {
   const widths: number[] = [];
   for (const row of rows)
-    for (const [column, cell] of row.entries())
-      widths[column] = Math.max(widths[column] ?? 0, stringWidth(textOf(cell)));
+    for (const [column, cell] of row.entries()) {
+      const width = stringWidth(textOf(cell));
+      if (width <= widestCell) widths[column] = Math.max(widths[column] ?? 0, width);
+    }
   return rows.map((row) => {
     const last = row.findLastIndex((cell) => textOf(cell).trim() !== "");
     const cells = row.slice(0, last + 1).map((cell, column) => {
@@ -59,7 +63,7 @@ export function table(
 }
 
 function padded(text: string, width: number): string {
-  return text + " ".repeat(width - stringWidth(text));
+  return text + " ".repeat(Math.max(0, width - stringWidth(text)));
 }
 
 function textOf(cell: Cell): string {
