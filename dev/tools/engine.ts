@@ -64,8 +64,7 @@ export async function stopEngine(): Promise<string> {
   if (pid === undefined) return "the Docker engine was not started by this checkout and was not stopped";
   const running = await tryRun(["docker", "ps", "--format", "{{.Names}}"]);
   const names = running.stdout.split("\n").filter((name) => name !== "");
-  if (names.length > 0)
-    throw new Error(`the Docker engine still has running containers: ${names.join(", ")}. Stop them first`);
+  if (names.length > 0) return `the Docker engine was not stopped, because it runs ${names.join(", ")}`;
   process.kill(pid, "SIGTERM");
   const deadline = Date.now() + 60_000;
   while ((await managedEnginePid()) !== undefined) {
