@@ -50,6 +50,7 @@ const networks = [
   "state-database",
   "online",
   "macos",
+  "openssh",
 ].map((name) => `test/e2e/${name}.test.ts`);
 /** These tests boot a virtual machine, which is too slow for every CI run. */
 const vm = "test/vm/**/*.test.ts";

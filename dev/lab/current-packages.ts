@@ -1,10 +1,12 @@
 import { existsSync } from "node:fs";
 import { mkdir, readdir, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { cachePath } from "../../src/runtime/checkout.js";
+import { cachePath, checkoutPath } from "../../src/runtime/checkout.js";
+import { ensureCondaPackages } from "../tools/conda.js";
 import { withLock } from "../tools/lock.js";
 import { debianSuite, listSources, mirrorOf } from "./debian-base.js";
 import { runInDebian } from "./host-image.js";
+import type { HostSettings } from "./host-settings.js";
 import { aptOptions, updateApt } from "./images/debian.js";
 
 /**
@@ -29,6 +31,26 @@ export async function ensureCurrentPackage(
   const folder = cachePath("tools", `current-${currentSuite}`);
   await withLock("apt", onLine, async () => existsSync(folder) || unpackAll(folder, onLine));
   return join(folder, name);
+}
+
+/** Returns the mounts that give a host the current programs that its settings name, as options of `docker create`. */
+export async function currentMounts(
+  settings: HostSettings,
+  onLine: (line: string) => void,
+): Promise<string[]> {
+  // Debian 14's build needs a newer C library than a host has.
+  const openssh = () =>
+    withLock("openssh", onLine, () => ensureCondaPackages("openssh", ["openssh=10.5p1"], onLine));
+  const mounts = [
+    ...(settings.engine ? [`${await ensureCurrentPackage("engine", onLine)}:/opt/lab-engine`] : []),
+    ...(settings.sshd
+      ? [
+          `${await openssh()}:/opt/lab-openssh`,
+          `${checkoutPath("dev", "lab", "current-sshd.sh")}:/usr/sbin/sshd`,
+        ]
+      : []),
+  ];
+  return mounts.map((mount) => `--volume=${mount}:ro`);
 }
 
 /** Fetches all packages at once, because the package list takes longer than they do. */

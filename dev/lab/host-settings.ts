@@ -10,14 +10,16 @@ export const hostSettings = z.strictObject({
   user: z.literal("deploy").optional(),
   /** Runs a current Docker with the containerd image store. */
   engine: z.literal("current").optional(),
+  /** Runs a current OpenSSH. */
+  sshd: z.literal("current").optional(),
   /** Content of the engine's daemon.json. */
   daemon: z.record(z.string(), z.unknown()).optional(),
 });
 export type HostSettings = z.infer<typeof hostSettings>;
 
 /** Returns the container label for the settings. Equal settings have equal labels, and the defaults have `{}`. */
-export function settingsLabelOf({ nat, jump, user, engine, daemon }: HostSettings): string {
-  return JSON.stringify({ nat, jump, user, engine, daemon });
+export function settingsLabelOf({ nat, jump, user, engine, sshd, daemon }: HostSettings): string {
+  return JSON.stringify({ nat, jump, user, engine, sshd, daemon });
 }
 
 /** Returns the variables that host/init.sh reads, as `NAME=value`. */

@@ -9,7 +9,7 @@ import { stateFolder } from "../tools/environment.js";
 import { withLock } from "../tools/lock.js";
 import { ensureAgent } from "./agent.js";
 import { cgroupVersion } from "./cgroups.js";
-import { ensureCurrentPackage } from "./current-packages.js";
+import { currentMounts } from "./current-packages.js";
 import { docker, execInHost, requireEngine, tryDocker } from "./docker.js";
 import { ensureHostImage } from "./host-image.js";
 import { type HostSettings, hostSettings, settingsEnvironment, settingsLabelOf } from "./host-settings.js";
@@ -86,9 +86,9 @@ export async function up(lab: Lab, options: UpOptions): Promise<Inventory> {
         `host ${name}: ${jump} is not a directly reachable host. Run: npm run lab -- up --names ${jump}`,
       );
   }
-  const engineFolder = options.names.some((name) => settingsOf(name).engine)
-    ? await ensureCurrentPackage("engine", options.logProgress)
-    : undefined;
+  const mounts = new Map<string, string[]>();
+  for (const name of options.names)
+    mounts.set(name, await currentMounts(settingsOf(name), options.logProgress));
   const rights = [
     ...privilegeArguments(await readFile("/proc/self/status", "utf8")),
     ...cgroupArguments(cgroupVersion()),
@@ -115,7 +115,7 @@ export async function up(lab: Lab, options: UpOptions): Promise<Inventory> {
       promised,
       settings,
       firstAddress: before?.firstAddress ?? step.address,
-      engineFolder: settings.engine && engineFolder,
+      mounts: mounts.get(step.name) ?? [],
     });
   });
   await inParallel(4, steps, (step) => waitReady(lab, step.name));
@@ -131,7 +131,7 @@ interface HostInputs {
   readonly promised: SimulatedCapacity;
   readonly settings: HostSettings;
   readonly firstAddress: string;
-  readonly engineFolder: string | undefined;
+  readonly mounts: readonly string[];
 }
 
 async function createHost(lab: Lab, step: HostStep, inputs: HostInputs): Promise<void> {
@@ -163,7 +163,7 @@ async function createHost(lab: Lab, step: HostStep, inputs: HostInputs): Promise
       ...capacityEnvironment(inputs.promised),
       ...settingsEnvironment(inputs.settings, privateAddressOf(inputs.firstAddress)),
     ].map((line) => `--env=${line}`),
-    ...(inputs.engineFolder === undefined ? [] : [`--volume=${inputs.engineFolder}:/opt/lab-engine:ro`]),
+    ...inputs.mounts,
     `--env=LAB_AUTHORIZED_KEY=${inputs.key}`,
     `--env=LAB_CGROUP_PARENT=/${container}`,
     ...diskArguments(inputs.disk),

@@ -64,15 +64,16 @@ program
       "current",
     ]),
   )
+  .addOption(new Option("--sshd <kind>", "run a current OpenSSH; requires micromamba").choices(["current"]))
   .option("--daemon-json <file>", "the engine's daemon.json")
-  .action(async ({ nat, jump, user, engine, daemonJson, ...options }: UpFlags) => {
+  .action(async ({ nat, jump, user, engine, sshd, daemonJson, ...options }: UpFlags) => {
     const names =
       options.names === undefined ? hostNames(Number(options.hosts)) : checkNames(options.names.split(","));
     if (options.disk !== undefined && !/^[1-9]\d*(MiB|GiB)$/.test(options.disk)) {
       throw new Error(`--disk ${options.disk}: use MiB or GiB, e.g. 4GiB`);
     }
     const daemon: unknown = daemonJson && JSON.parse(await readFile(daemonJson, "utf8"));
-    const settings = hostSettings.parse({ nat, jump, user, engine, daemon });
+    const settings = hostSettings.parse({ nat, jump, user, engine, sshd, daemon });
     const configured = Object.values(settings).some((value) => value !== undefined) ? names : [];
     const begun = Date.now();
     const inventory = await up(lab, {

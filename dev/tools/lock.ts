@@ -5,7 +5,7 @@ import { cache, cachePath } from "../../src/runtime/checkout.js";
 
 /** Runs `work` under one of this checkout's locks, waiting for it if necessary. The locks are not reentrant. */
 export async function withLock<T>(
-  name: "setup" | "images" | "subnet" | "host-image" | "apt" | "results" | `stack-${string}`,
+  name: "setup" | "images" | "openssh" | "subnet" | "host-image" | "apt" | "results" | `stack-${string}`,
   logProgress: (line: string) => void,
   work: () => Promise<T>,
 ): Promise<T> {
