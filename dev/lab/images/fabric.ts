@@ -4,6 +4,7 @@ import { cachePath, checkoutPath } from "../../../src/runtime/checkout.js";
 import { run } from "../../../src/runtime/process.js";
 import { fabricVersion } from "../../tools/go-tools.js";
 import { baseEntries } from "./base.js";
+import { debianFolder } from "./debian.js";
 import { originLabels, searchPath } from "./image.js";
 import { type Entry, fileEntry, folderEntries } from "./layer.js";
 
@@ -72,9 +73,16 @@ export async function sampleConfig(release: FabricRelease, names: readonly strin
   return nested.flat();
 }
 
-/** Returns the base layer of every Fabric image, which replaces the official images' Ubuntu layer. */
-export function fabricBase(): Promise<Entry[]> {
-  return baseEntries();
+/**
+ * Returns the base layer of every Fabric image, which replaces the official images' Ubuntu layer. Its shell is dash, as
+ * there. BusyBox's shell accepts more syntax, and runs every program of BusyBox, even one that has no link.
+ */
+export async function fabricBase(): Promise<Entry[]> {
+  const debian = await folderEntries("", await debianFolder(["dash", "libc6"], () => {}));
+  return [
+    ...(await baseEntries()).filter(({ path }) => path !== "/bin/sh" && path !== "/bin/ash"),
+    ...debian.filter(({ path }) => /^\/(bin\/(da)?sh|lib.*\/(libc\.so\.6|ld-linux[^/]*))$/.test(path)),
+  ];
 }
 
 /** Returns the settings common to all Fabric images. */
