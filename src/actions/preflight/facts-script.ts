@@ -111,6 +111,11 @@ const readOnlyFact = (path: string) =>
 const inodeFact = (path: string) =>
   `df -Pi ${path} 2>/dev/null | awk -v at=${path} 'NR == 2 && $2 > 0 { print "inodes", $5 + 0, at }'\n`;
 
+/** Prints sshd's options for this login. OpenSSH 9.2 writes their names in lower case, and 10.5 does not. */
+const sshdFacts = `{ sshd -T -C "user=$user,$login" || sshd -T; } 2>/dev/null | tr A-Z a-z |
+  sed -n -E 's/^(allowtcpforwarding|allowstreamlocalforwarding|disableforwarding|permitopen) /sshd &/p'
+`;
+
 /** Prints the kernel's IPv4 routing table, without relying on tools that a server may lack. */
 const routes = `awk 'NR > 1 { print "route", $1, $2, $8 }' /proc/net/route
 `;
@@ -184,8 +189,7 @@ if [ -n "$running" ]; then
 ${spec.bridges === undefined ? "" : bridgeFacts(spec.stack)}${behaviourFacts(spec)}fi
 ${spec.bridges === undefined ? "" : routes}owner=${quote(storedPaths(spec.stack).owner)}
 [ -r "$owner" ] && echo "owner $(head -n 1 "$owner")"
-{ sshd -T -C "user=$user,$login" || sshd -T; } 2>/dev/null | sed -n -E 's/^(allowtcpforwarding|allowstreamlocalforwarding|disableforwarding|permitopen) /sshd &/p'
-
+${sshdFacts}
 reach() {
   said=$(timeout ${connectTimeoutSeconds} bash -c ${quote(sendLargePackets)} reach "$2" "$3" 2>&1)
   case $?:$said in

@@ -158,3 +158,9 @@ test.each([
   const { stdout } = spawnSync("/bin/sh", ["-s"], { input, encoding: "utf8" });
   expect(parseFacts(stdout).kernelWithoutAddrtype).toBe(row.reported);
 });
+
+test.each(["allowtcpforwarding no", "AllowTcpForwarding no"])("sshd's line %s is read", (line) => {
+  const input = `docker() { false; }; sshd() { echo ${line}; }\n${factsScript({ ...spec, dials: [] })}`;
+  const { stdout } = spawnSync("/bin/sh", ["-s"], { input, encoding: "utf8" });
+  expect(parseFacts(stdout).sshd).toEqual({ allowtcpforwarding: "no" });
+});
