@@ -63,6 +63,7 @@ export async function startApiServer() {
     JSON.stringify({
       clusters: [{ name: "bare", cluster }],
       users: [{ name: "admin", user: { token: "admin-token" } }],
+      "current-context": "bare",
       contexts: [{ name: "bare", context: { cluster: "bare", user: "admin" } }],
     }),
   );
