@@ -7,7 +7,7 @@ import { afterAll, vi } from "vitest";
 import { resolveSshPathsFrom, useLocalLogins } from "../../src/runtime/ssh/local.js";
 
 const settings =
-  /^(PULUMI_|DOCKER_|KUBECONFIG$|SSH_A|(NO|FORCE)_COLOR$|CONSORTIUM_(?!WRITE_PINS$|FABRIC_RELEASE$|FABRIC_CA_PROGRAMS$))/;
+  /^(PULUMI_|DOCKER_|KUBECONFIG$|SSH_A|(NO|FORCE)_COLOR$|CONSORTIUM_(?!WRITE_PINS$|FABRIC_RELEASE$|FABRIC_CA_PROGRAMS$|FISCO_SOURCE$))/;
 for (const name of Object.keys(process.env)) if (settings.test(name)) delete process.env[name];
 
 process.env.PATH = (process.env.PATH ?? "")

@@ -48,7 +48,7 @@ const failurePatterns: readonly (readonly [Failure, RegExp])[] = [
   ["conflict", /MVCC_READ_CONFLICT|PHANTOM_READ_CONFLICT/],
   [
     "chaincode-unreachable",
-    /could not launch chaincode|error starting container|chaincode registration failed|failed to create chaincode connection|connection to \S+ failed|chaincode stream terminated|chaincode is not installed/,
+    /could not launch chaincode|error starting container|chaincode registration failed|connection to \S+ failed|chaincode stream terminated|chaincode is not installed/,
   ],
 ];
 

@@ -45,7 +45,7 @@ export async function asAnyMember<T>(
 }
 
 /** What a peer's block store reports for an unknown block or transaction (common/ledger/blkstorage/blockindex.go). */
-const notFound = /no such (block number|transaction ID)|entry not found in index/i;
+const notFound = /no such (block number|transaction ID)/i;
 
 /** One peer's copy of a channel's ledger. */
 interface PeerLedger {

@@ -188,7 +188,7 @@ export async function describeSkippedKeys(socket: string): Promise<string> {
 }
 
 /** What both ssh2 and OpenSSH offer, without SHA-1 and CBC, by the name of sshd's option. The Docker provider runs OpenSSH. */
-const recommendedAlgorithms = {
+export const recommendedAlgorithms = {
   KexAlgorithms: [
     "curve25519-sha256",
     "ecdh-sha2-nistp256",

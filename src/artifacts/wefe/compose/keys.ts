@@ -1,5 +1,5 @@
 /**
- * The handling of every key of the Compose specification (schema/compose-spec.json, June 2026). This table drives both
+ * The handling of every key of the Compose specification (as in Docker Compose 5.5.1). This table drives both
  * the reader and docs/reference/wefe-compose-keys.md.
  */
 
@@ -140,6 +140,7 @@ export const composeKeys = {
     platform: { to: "the required server architecture" },
     ports: { to: "ports published on the server, TCP only" },
     post_start: notSupported,
+    pre_start: notSupported,
     pre_stop: notSupported,
     privileged: { to: "a privileged container" },
     profiles: {

@@ -66,7 +66,7 @@ const capabilitiesOf: Record<FabricVersion, { channel: string; orderer: string; 
 };
 
 /** All capabilities, oldest first (common/capabilities). */
-const knownCapabilities = {
+export const knownCapabilities = {
   channel: ["V1_1", "V1_3", "V1_4_2", "V1_4_3", "V2_0", "V3_0"],
   orderer: ["V1_1", "V1_4_2", "V2_0"],
   application: ["V1_1", "V1_2", "V1_3", "V1_4_2", "V2_0", "V2_5"],

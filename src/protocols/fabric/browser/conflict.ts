@@ -3,7 +3,7 @@
 import type { DescribedBlock, DescribedTransaction, Details } from "../../ledger.js";
 
 /** The usual validation codes (fabric-protos, peer/transaction.proto). */
-const causes: Readonly<Record<string, string>> = {
+export const causes: Readonly<Record<string, string>> = {
   MVCC_READ_CONFLICT: "a key that it read was changed after its endorsement. Submit it again",
   PHANTOM_READ_CONFLICT: "a range of keys that it read was changed after its endorsement. Submit it again",
   ENDORSEMENT_POLICY_FAILURE:

@@ -44,6 +44,10 @@ const reservedKeys: readonly (readonly [RegExp, string])[] = [
   ],
 ];
 
+/** Checks whether a key is in an open section and is not reserved. */
+export const isOpenKey = (key: string): boolean =>
+  openSections.includes(key.split(".")[0] ?? "") && !reservedKeys.some(([pattern]) => pattern.test(key));
+
 export const nodeConfigKeys: Rule<FiscoStack> = {
   id: "fisco-node-config",
   severity: "error",
@@ -53,8 +57,8 @@ export const nodeConfigKeys: Rule<FiscoStack> = {
     if (!isAir(fisco)) return [];
     return holdersOf(fisco).flatMap(({ path, settings }) =>
       Object.keys(settings.nodeConfig ?? {}).flatMap((key) => {
+        if (isOpenKey(key)) return [];
         const [, reason] = reservedKeys.find(([pattern]) => pattern.test(key)) ?? [];
-        if (!reason && openSections.includes(key.split(".")[0] ?? "")) return [];
         return at([...path, "nodeConfig", key], {
           message: reason ? `the key is reserved: ${reason}` : "the section is unknown or reserved",
           found: key,
@@ -108,6 +112,13 @@ const readKeys: readonly { readonly since: string; readonly until?: string; read
   },
 ];
 
+/** Returns the keys that a release reads and that are not reserved. */
+export function keysReadBy(version: string): string[] {
+  return readKeys
+    .filter(({ since, until }) => !isOlder(version, since) && (!until || isOlder(version, until)))
+    .flatMap(({ keys }) => keys.split(/\s+/));
+}
+
 /** Without it, a release that has this key applies no other key of its section (GatewayFactory.cpp). */
 const flowControlSwitch = "flow_control.enable";
 
@@ -120,9 +131,7 @@ export const ignoredNodeConfig: UpdateRule = {
     // A later release may have keys that the table lacks.
     if (!fisco || !isAir(fisco) || isOlder(recommendedVersion, fisco.version)) return [];
     const { version } = fisco;
-    const known = readKeys
-      .filter(({ since, until }) => !isOlder(version, since) && (!until || isOlder(version, until)))
-      .flatMap(({ keys }) => keys.split(/\s+/));
+    const known = keysReadBy(version);
     return holdersOf(fisco).flatMap(({ path, settings: { nodeConfig = {} } }) =>
       Object.keys(nodeConfig).flatMap((key) => {
         const [section] = key.split(".");

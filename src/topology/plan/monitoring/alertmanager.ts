@@ -3,9 +3,9 @@ import { isSeq, parseDocument } from "yaml";
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** The integrations of a receiver, each followed by `_configs` (Alertmanager 0.28, configuration.md). */
-const integrations =
-  "discord email jira msteams msteamsv2 opsgenie pagerduty pushover rocketchat slack sns telegram victorops webex webhook wechat".split(
+/** The integrations of a receiver in the default image, each followed by `_configs`. */
+export const integrations =
+  "discord email incidentio jira mattermost msteams msteamsv2 opsgenie pagerduty pushover rocketchat slack sns telegram victorops webex webhook wechat".split(
     " ",
   );
 

@@ -3,7 +3,7 @@ import { redactCredentials } from "../../../../config/findings.js";
 import type { Rule } from "../../../rules/rule.js";
 
 /** Broker properties that the plan sets itself, and where each value comes from. */
-const managed: Readonly<Record<string, string>> = {
+export const managedProperties: Readonly<Record<string, string>> = {
   "broker.id": "ordering.kafka.NAME.id",
   "broker.rack": "servers.NAME.zone",
   "zookeeper.connect": "ordering.zookeeper",
@@ -48,7 +48,7 @@ function isSecret(property: string, value: string): boolean {
 function originOf(property: string): string | undefined {
   // These are not broker properties. Only Kafka's start script reads them, as KAFKA_…_OPTS, and it is not used.
   if (/(^|\.)opts$/.test(property)) return "the broker's `memory`, and JAVA_TOOL_OPTIONS in its `env`";
-  return managed[property] ?? (managedTls.test(property) ? "ordering.tls" : undefined);
+  return managedProperties[property] ?? (managedTls.test(property) ? "ordering.tls" : undefined);
 }
 
 /** The user cannot set broker properties that the plan already sets, nor secrets. */
