@@ -9,7 +9,7 @@ the state and cause name conflicts in the next pulumi up. This command does the 
   1. Compares the stack's containers on all servers with the state.
   2. Shows the planned changes and prompts for confirmation.
   3. Releases the state lock (pulumi cancel).
-  4. Removes this stack's orphaned containers, orphaned Docker networks and temporary admin containers.
+  4. Removes this stack's orphaned and never-started containers, orphaned Docker networks and temporary admin containers.
      Orphans of another stack of the same name are listed but not removed. Volumes are never removed.
   5. Reruns the server preparation script, which restores each server's ownership record, registry certificate and
      marker files.

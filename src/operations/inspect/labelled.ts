@@ -22,6 +22,8 @@ export interface Labelled {
   /** Network ID; undefined for a short-lived admin container. */
   readonly network: string | undefined;
   readonly role: string | undefined;
+  /** Set for a container that was created, but never started. */
+  readonly neverStarted?: true;
 }
 
 /** The Docker commands for each kind of object, and the template field that holds its name. */
@@ -43,14 +45,16 @@ export async function listLabelled(
   servers: readonly SshHost[],
   ...filters: readonly string[]
 ): Promise<Labelled[]> {
-  const format = `{{.${commands[kind].name}}}|{{.Label "${labelKey.network}"}}|{{.Label "${labelKey.role}"}}`;
+  const labels = `{{.Label "${labelKey.network}"}}|{{.Label "${labelKey.role}"}}`;
+  const format = `{{.${commands[kind].name}}}|${labels}${kind === "container" ? "|{{.State}}" : ""}`;
   const options = [`label=${labelKey.stack}=${stack}`, ...filters].map((one) => `--filter ${quote(one)}`);
   const words = `${commands[kind].list} ${options.join(" ")} --format '${format}'`;
   const responses = await runOnEveryServer(servers, ({ ssh }) => `${dockerOf(ssh.user)} ${words}`);
   refuseErrors("not every server could be queried, so nothing was changed", responses);
   return responses.lines.map(({ server, line }) => {
-    const [name = "", network, role] = line.split("|");
-    return { server, name, network: network || undefined, role: role || undefined };
+    const [name = "", network, role, state] = line.split("|");
+    const found = { server, name, network: network || undefined, role: role || undefined };
+    return state === "created" ? { ...found, neverStarted: true } : found;
   });
 }
 

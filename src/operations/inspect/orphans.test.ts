@@ -43,6 +43,12 @@ describe("a container left behind by a killed run", () => {
       becomes: "kept",
     },
     {
+      title: "is removed if it was never started, although it is in the state",
+      state: stateOf([networkId, container("dev-k1")]),
+      seen: found("dev-k1", { neverStarted: true }),
+      becomes: "removed",
+    },
+    {
       title: "is removed if it is not in the state",
       state: stateOf([networkId]),
       seen: found("dev-k1"),

@@ -12,7 +12,8 @@ export interface Orphans {
 
 /**
  * Decides which of a stack's containers or Docker networks are orphaned. Only those with the state's network ID are
- * removed, plus the stack's short-lived admin containers, which have no ID. Resources in the state are never touched.
+ * removed, plus the stack's short-lived admin containers, which have no ID. A resource in the state is removed only
+ * if it is a container that was never started: it may lack files, and an update after a refresh would start it as it is.
  */
 export function orphans(
   state: StateExport,
@@ -30,7 +31,7 @@ export function orphans(
   const remove: Labelled[] = [];
   const leave: { found: Labelled; reason: string }[] = [];
   for (const one of found) {
-    if (known.includes(keyOf(one.server, one.name))) continue;
+    if (known.includes(keyOf(one.server, one.name)) && !one.neverStarted) continue;
     const reason = reasonToLeave(one, network);
     if (reason === undefined) remove.push(one);
     else leave.push({ found: one, reason });
