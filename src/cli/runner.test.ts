@@ -491,7 +491,7 @@ const mutating: Record<string, Example> = {
     given: pausePeer,
   },
   maintain: { args: "", shows: "is not deployed" },
-  patch: {
+  "network patch": {
     args: "zk3 --run true",
     shows: 'run "true", one server at a time',
     prompts: true,
