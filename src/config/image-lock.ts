@@ -1,9 +1,9 @@
 import { resolve } from "node:path";
-import { stringify } from "yaml";
 import { z } from "zod";
 import type { Finding } from "./findings.js";
 import { taggedReference } from "./images-schema.js";
 import { readYaml } from "./yaml/yaml-file.js";
+import { yamlText } from "./yaml/yaml-writer.js";
 
 const entry = z.strictObject({
   /** What the stack file asked for. The entry applies until this changes. */
@@ -80,9 +80,9 @@ export function imageLockText(
   images: ReadonlyMap<string, LockedImage>,
   releases: Readonly<Record<string, string>>,
 ): string {
-  const text = stringify(
+  const text = yamlText(
     { images, ...(Object.keys(releases).length > 0 && { releases }) },
-    { sortMapEntries: true, lineWidth: 0, aliasDuplicateObjects: false },
+    { sortMapEntries: true },
   );
   return `# Written by npx consortium images pin. Commit this file.\nversion: ${version}\n${text}`;
 }

@@ -21,6 +21,7 @@ describe.each(fileKinds)("a $kind", (kind) => {
     ["with a byte order mark", `\ufeff${clean}`],
     ["with CRLF", clean.replaceAll("\n", "\r\n")],
     ["without a final newline", clean.trimEnd()],
+    ["with spaces at the ends of its lines", clean.replaceAll("\n", "  \n")],
     ["with empty lines around it", `\n${clean}\n\n`],
   ])("%s is read like a clean one", async (_, content) => {
     const expected = await readSaved(kind, clean);
@@ -74,7 +75,9 @@ describe.each(fileKinds.filter(({ file }) => file.endsWith(".json")))("a $kind",
   ])("with %s is refused with the position", (_, content, cause) => expectRefusal(kind, content, cause));
 });
 
-describe.each(named("stack file", "inventory", "image lock", "project file"))("a $kind", (kind) => {
+describe.each(
+  named("stack file", "inventory", "image lock", "project file", "kubeconfig", "vendor's Compose file"),
+)("a $kind", (kind) => {
   const { clean } = kind;
   test.each([
     ["a no-break space after a key", clean.replace(": ", ":\u00a0"), "a no-break space (U+00A0)"],

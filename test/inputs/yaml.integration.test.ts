@@ -1,10 +1,12 @@
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import * as fc from "fast-check";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { projectFiles, writeFiles } from "../../src/cli/stack-file/scaffold.js";
 import { parseYaml } from "../../src/config/yaml/yaml-file.js";
+import { yamlText } from "../../src/config/yaml/yaml-writer.js";
 
 /* The CLI and the real Pulumi CLI must read the same values from every stack file that the CLI accepts. */
 
@@ -170,6 +172,25 @@ test(`Pulumi reads a scalar as we do, or we reject it (${items.length} cases)`, 
   expect(accepted.length).toBeGreaterThan(items.length / 3);
   expect(differences(accepted)).toEqual([]);
 });
+
+test("Pulumi and we read every text that we write as that text", () => {
+  const texts = [...new Set([...written, ...generated, " a ", "a\nb\n", "\ufeffa", "0O17", "1_0e3"])];
+  const x = texts.map((text) => ({ value: text, [`k${text}`]: text }));
+  const text = yamlText({ config: { "consortium:x": x } });
+  expect(byPulumi(text)).toEqual(x);
+  expect(byUs(text)).toEqual(x);
+});
+
+test.each(["2026", "0o17", "1e3", "no"])(
+  "Pulumi reads the project that init writes in the directory %s",
+  (name) => {
+    const folder = join(mkdtempSync(join(tmpdir(), "init-")), name);
+    mkdirSync(folder);
+    writeFiles(projectFiles(folder));
+    expect(pulumi("stack", "init", "other", "--cwd", folder)).toMatchObject({ status: 0 });
+    expect(readdirSync(join(directory, ".pulumi", "stacks"))).toContain(name);
+  },
+);
 
 const merges = [
   "&a { x: 1, y: 1 }",

@@ -1,7 +1,7 @@
 import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { dockerRuntime } from "../../runtime/docker/runtime.js";
 import type { Host } from "../../runtime/host.js";
-import { rootOrganizationId as id } from "../../topology/wefe/plan/root-organization.js";
+import { rootOrganizationId as id, sqlString } from "../../topology/wefe/plan/root-organization.js";
 import type { Action } from "../action.js";
 
 /** `wefe:RootOrganization`: renames the IAM root organisation in a member's MySQL (WeFe documentation, 7.5). */
@@ -45,10 +45,9 @@ export function findNameMismatch(output: string, name: string): string | undefin
 
 /** Returns SQL that sets the root organisation's name and reads it back. */
 export function renameSql(name: string): string {
-  const text = `'${name.replaceAll("\\", "\\\\").replaceAll("'", "''")}'`;
   return [
     "SET NAMES utf8mb4;",
-    `UPDATE org_info SET org_name = ${text} WHERE id = '${id}';`,
+    `UPDATE org_info SET org_name = ${sqlString(name)} WHERE id = '${id}';`,
     `SELECT org_name FROM org_info WHERE id = '${id}';`,
     "",
   ].join("\n");

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import {
+  contract,
   type Files,
   minimal,
   sourceProject as project,
@@ -201,4 +202,14 @@ test("a context omits the project directory and .env files", async () => {
   const context = { directory: "..", dockerfile: { text: "" }, ignore: [], include: [] };
   const files = await readBuildContext(join(directory, "cc/deploy"), context);
   expect(files.map(({ name }) => name)).toEqual([dockerfileName, "index.js", "package.json"]);
+});
+
+test("a source whose Dockerfile would need a line break in a path is refused", async () => {
+  const files = {
+    "cc/a\nb/package.json": contract({}, { shared: "file:../shared" }),
+    "cc/a\nb/index.js": "",
+    "cc/shared/package.json": "{}",
+  };
+  const { findings } = await project(files, { path: "cc/a\nb" }).check();
+  expect(findings.filter(({ severity }) => severity === "error")).toMatchObject([{ remedy: "rename it" }]);
 });

@@ -2,7 +2,8 @@ import { createPrivateKey, randomBytes, X509Certificate } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { mkdir, rm, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { parse, stringify } from "yaml";
+import { parse } from "yaml";
+import { yamlText } from "../../config/yaml/yaml-writer.js";
 import { UsageError } from "../../operations/errors.js";
 import { recordExport } from "../../operations/inspect/exports.js";
 import { alertmanagerIn, deliverySeconds, sendTestAlert } from "../../operations/inspect/notifications.js";
@@ -79,8 +80,8 @@ Exit status:
     const tls = { ca: at("ca.crt"), certificate: at("client.crt"), key: at("client.key") };
     const client = options.withKey && (await readOutput<TlsFiles>(stackRef, "monitoringClient"));
     const files = Object.entries({
-      "scrape.yml": stringify({ scrape_configs: [scrapeConfig(plan.stack, plan.monitoring.targets, tls)] }),
-      "rules.yml": stringify(ruleGroupsOf(subject), { lineWidth: 0 }),
+      "scrape.yml": yamlText({ scrape_configs: [scrapeConfig(plan.stack, plan.monitoring.targets, tls)] }),
+      "rules.yml": yamlText(ruleGroupsOf(subject)),
       "dashboard.json": `${JSON.stringify(grafanaDashboard(subject), null, 2)}\n`,
       ...(client && {
         "ca.crt": client.ca,

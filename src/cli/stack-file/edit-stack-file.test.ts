@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { projectText, writeProject } from "../../../test/support/config/project.js";
 import { readStackFile } from "../../config/stack-file.js";
-import { writeSetting } from "./edit-stack-file.js";
+import { withSetting, writeSetting } from "./edit-stack-file.js";
 
 const whole = projectText("consortium:fabric: {value: {version: v, channels: {a: {x: 1}}}}");
 const paths = projectText("consortium:fabric.version: v\nconsortium:fabric.channels: {value: {a: {x: 1}}}");
@@ -55,4 +55,9 @@ test("the parts that an edit does not touch stay shared", () => {
   const file = join(folder, "Pulumi.dev.yaml");
   writeSetting({ folder, file }, "fabric", "revoked", ["k"]);
   expect(readStackFile(file).own).toEqual({ fabric: { revoked: ["k"] } });
+});
+
+test("an edit keeps a file's Windows line endings", () => {
+  const text = "config:\r\n  consortium:fabric:\r\n    a: 1\r\n";
+  expect(withSetting(text, "fabric", "b", ["c"])).toBe(`${text}    b:\r\n      - "c"\r\n`);
 });

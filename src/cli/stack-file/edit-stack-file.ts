@@ -1,11 +1,12 @@
 import { existsSync, realpathSync, renameSync, statSync, writeFileSync } from "node:fs";
-import { isAlias, isMap, isNode, isScalar, parseDocument, stringify } from "yaml";
+import { isAlias, isMap, isNode, isScalar, parseDocument } from "yaml";
 import { valueAt } from "../../config/errors/issues.js";
 import type { NetworkKey } from "../../config/networks.js";
 import { settingOf } from "../../config/pulumi/keys.js";
 import { readProject } from "../../config/pulumi/project.js";
 import { providerOf } from "../../config/pulumi/shared.js";
 import { readStackFile } from "../../config/stack-file.js";
+import { yamlText } from "../../config/yaml/yaml-writer.js";
 import { readText } from "../../files/read.js";
 import { fromFile, UsageError } from "../../operations/errors.js";
 import type { StackRef } from "../../operations/stack/stack-ref.js";
@@ -81,13 +82,13 @@ export function withSetting(
     return splice(start, endOf(section), JSON.stringify(JSON.stringify({ ...written, [setting]: value })));
   const inline = `"${setting}": ${JSON.stringify(value)}`;
   // Quote all strings. Otherwise Pulumi would read the date as a timestamp and some serials as numbers.
-  const style = { defaultStringType: "QUOTE_DOUBLE", defaultKeyType: "PLAIN", lineWidth: 0 } as const;
-  const block = stringify({ [setting]: value }, style);
+  const style = { defaultStringType: "QUOTE_DOUBLE", defaultKeyType: "PLAIN" } as const;
+  const block = yamlText({ [setting]: value }, style);
   if (section === null) return `${text.trimEnd()}\n${block}`.trimStart();
   if (!isMap(section)) throw new UsageError(`cannot edit consortium:${network}; add this to it: ${inline}`);
 
   const indentation = text.slice(text.lastIndexOf("\n", start) + 1, start);
-  const newline = `\n${" ".repeat(indentation.length)}`;
+  const newline = `${text.includes("\r\n") ? "\r\n" : "\n"}${" ".repeat(indentation.length)}`;
   const pair = section.flow ? inline : block.trimEnd().replaceAll("\n", newline);
   const present = section.items.find(({ key }) => isScalar(key) && key.value === setting);
   if (present) return splice(startOf(present.key) ?? start, endOf(present.value), pair);

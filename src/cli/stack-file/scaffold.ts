@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, relative, resolve } from "node:path";
-import { stringify } from "yaml";
+import { yamlText } from "../../config/yaml/yaml-writer.js";
 import { UsageError } from "../../operations/errors.js";
 import { readPackageJson } from "../../operations/stack/package-json.js";
 import { findProject, nearest, programExport } from "../../operations/stack/project.js";
@@ -64,18 +64,15 @@ export function projectFiles(directory: string): NewFiles {
   const main = existsSync(join(folder, "index.js")) ? "network.js" : "index.js";
   const files = {
     "Pulumi.yaml": [
-      // A name such as 2026 needs quotes.
-      stringify({ name: validName(basename(folder)) }, { version: "1.1" }).trim(),
-      "description: A consortium network",
-      `main: ${main}`,
-      "runtime:",
-      "  name: nodejs",
-      "  options:",
-      "    typescript: false",
-      "plugins:",
-      "  providers:",
-      "    - name: consortium",
-      `      path: ${relative(folder, join(packageFolder(folder), "bin"))}`,
+      yamlText({
+        name: validName(basename(folder)),
+        description: "A consortium network",
+        main,
+        runtime: { name: "nodejs", options: { typescript: false } },
+        plugins: {
+          providers: [{ name: "consortium", path: relative(folder, join(packageFolder(folder), "bin")) }],
+        },
+      }).trimEnd(),
     ],
     [main]: [
       "// Deploys the network that Pulumi.<stack>.yaml describes.",

@@ -1,6 +1,6 @@
 import { dirname, relative, resolve } from "node:path";
-import { stringify } from "yaml";
 import { countFindings, hasErrors, renderFindings } from "../../config/findings.js";
+import { yamlText } from "../../config/yaml/yaml-writer.js";
 import { programFolderOf } from "../../operations/stack/project.js";
 import { type Cell, type Paint, plain, table } from "../../operations/text/table.js";
 import { sanitize } from "../../runtime/sanitize.js";
@@ -120,7 +120,7 @@ function pinLines({ package: pinned, checksums }: PackageReport["pins"]): string
   return [
     "After reviewing the package, pin it in the stack file:",
     "",
-    stringify({ "consortium:wefe": { package: pinned } }, { lineWidth: 0 }).trimEnd(),
+    yamlText({ "consortium:wefe": { package: pinned } }).trimEnd(),
     "",
     "Alternatively, omit `sha256`, save these lines in a file next to the package, and set package.checksums to that file:",
     "",

@@ -81,6 +81,11 @@ test("a device file with endless content is read only up to the size limit", () 
   expect(readYaml("/dev/zero", "f")).toMatchObject({ ok: false, findings: [{ rule: "too-large" }] });
 });
 
+test("a number that would be rounded is rejected, unless it is in quotes", () => {
+  expect(parseYaml("a: 9007199254740993", "f")).toMatchObject({ findings: [{ remedy: "put it in quotes" }] });
+  expect(parseYaml('a: "9007199254740993"', "f")).toEqual({ ok: true, value: { a: "9007199254740993" } });
+});
+
 test("a directory is rejected", () => {
   expect(readYaml(directory, "f")).toMatchObject({
     ok: false,

@@ -1,8 +1,8 @@
 import { LineCounter, parseDocument } from "yaml";
 import { FileError, tryFile } from "../../files/file-error.js";
 import { readText } from "../../files/read.js";
+import { lookalikeNear } from "../../files/yaml-lookalikes.js";
 import { type Finding, fileFinding } from "../findings.js";
-import { lookalikeNear } from "./yaml-lookalikes.js";
 import { badMerges, checkNodes } from "./yaml-nodes.js";
 import { unportableInput } from "./yaml-portable.js";
 import { yamlProblems } from "./yaml-problems.js";
@@ -54,7 +54,7 @@ export function parseYaml(text: string, shown: string): YamlContent {
   const deep = problems.filter(({ rule }) => rule === "too-large").slice(0, 1);
   const [error] = document.errors;
   const cause = error && lookalikeNear(text, ...error.pos);
-  const first = cause ? [cause] : problems.slice(0, error ? 1 : undefined);
+  const first = cause ? [{ ...cause, rule: "yaml" }] : problems.slice(0, error ? 1 : undefined);
   return {
     ok: false,
     findings: (deep.length > 0 ? deep : first).map(({ offset, ...problem }) => ({

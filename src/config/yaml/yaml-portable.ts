@@ -1,5 +1,5 @@
 import { type Document, isAlias, isPair, isScalar, type Node, parseDocument, type Scalar, visit } from "yaml";
-import { lookalikeIn } from "./yaml-lookalikes.js";
+import { lookalikeIn } from "../../files/yaml-lookalikes.js";
 import type { YamlProblem } from "./yaml-nodes.js";
 
 /*
@@ -12,6 +12,11 @@ type Problem = Pick<YamlProblem, "message" | "remedy">;
 /** What go-yaml reads as a number once it has removed all underscores (resolve.go). */
 const goNumber = /^[-+]?(0x[0-9a-f]+|0o[0-7]+|0b[-+]?[01]+|(\.\d+|\d+(\.\d*)?)(e[-+]?\d+)?)$/i;
 const timestamp = /^\d{4}-\d\d?-\d\d?([Tt ] *\d\d?:\d\d?:\d\d?([.,]\d+)?(Z|[-+]\d\d:\d\d)?)?$/;
+
+const isGoNumber = (text: string) => /^[-+.\d]/.test(text) && goNumber.test(text.replaceAll("_", ""));
+
+/** Checks whether go-yaml reads an unquoted text as a number or a timestamp. */
+export const changesInGo = (text: string): boolean => isGoNumber(text) || timestamp.test(text);
 
 /** Characters that go-yaml rejects or reads as a line break. */
 const unportable = /(?![\t\n]|\r\n)[\p{Cc}\u2028\u2029\ufffe\uffff]|(?<!^)\ufeff/u;
@@ -40,7 +45,7 @@ export function unportableInput(text: string, document: Document): YamlProblem[]
       const source = plain?.source ?? "";
       const [start = 0, end = 0] = node.range ?? [];
       const typed = plain && lookalikeIn(text, start, end);
-      if (typed) problems.push(typed);
+      if (typed) report(typed.offset, typed);
       report(
         start,
         propertyProblem(node) ??
@@ -116,13 +121,13 @@ function scalarProblem({ source = "", value }: Scalar, name: string | undefined)
       message: "Pulumi reads a number with a leading zero as octal",
       remedy: "remove the leading zeros from a number, or put a string in quotes",
     };
-  if (typeof value === "string" && /^[-+.\d]/.test(source) && goNumber.test(source.replaceAll("_", "")))
+  if (typeof value === "string" && isGoNumber(source))
     return {
       message: "Pulumi reads this as a number, but YAML 1.2 reads it as a string",
       remedy: "write a number with decimal digits only, or put a string in quotes",
     };
-  if (typeof value === "number" && !(Math.abs(value) < 2 ** 63))
-    return quote("Pulumi cannot store this as a number");
+  if (typeof value === "number" && !(Math.abs(value) <= Number.MAX_SAFE_INTEGER))
+    return quote("a number above 2^53 would be rounded");
   const changes =
     typeof value !== "string" && typeof value !== "symbol" && (value === null || String(value) !== source);
   return name === undefined && changes ? quote("YAML does not read this key as it is written") : undefined;

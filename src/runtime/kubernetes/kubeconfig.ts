@@ -10,6 +10,7 @@ import { KubeConfig } from "@kubernetes/client-node";
 import { parseDocument } from "yaml";
 import { FileError, tryFile } from "../../files/file-error.js";
 import { readText } from "../../files/read.js";
+import { lookalikeNear } from "../../files/yaml-lookalikes.js";
 import { CredentialPlugin, type ExecConfig } from "./credential-plugin.js";
 import { ClusterError } from "./errors.js";
 
@@ -147,8 +148,13 @@ function readKubeconfig(path: string): KubeconfigFile[] {
   const document = parseDocument(text, { merge: true, uniqueKeys: false, logLevel: "silent" });
   const [error] = document.errors;
   // The message is not shown, because it quotes the file, which contains credentials.
-  if (error)
-    throw new ClusterError(`${path} cannot be read: invalid YAML in line ${error.linePos?.[0].line}`);
+  if (error) {
+    const cause = lookalikeNear(text, ...error.pos);
+    const line = text.slice(0, cause?.offset ?? error.pos[0]).split("\n").length;
+    throw new ClusterError(
+      `${path} cannot be read: invalid YAML in line ${line}${cause ? `: ${cause.message}` : ""}`,
+    );
+  }
   return [{ directory: dirname(path), content: Object(document.toJS()) }];
 }
 

@@ -1,5 +1,5 @@
-import { stringify } from "yaml";
 import type { ImageSettings } from "../../config/schema.js";
+import { yamlText } from "../../config/yaml/yaml-writer.js";
 import { networkTypes } from "../networks.js";
 import { configuredPodImages } from "./kubernetes/images.js";
 import { podsOf } from "./kubernetes/pods.js";
@@ -30,7 +30,7 @@ export function renderServices(
       { ...workload, files: Object.fromEntries(contents), changedValues: uploads?.changedValues },
     ];
   });
-  return stringify(Object.fromEntries(rendered), { lineWidth: 0, aliasDuplicateObjects: false });
+  return yamlText(Object.fromEntries(rendered));
 }
 
 function objectsOf(plan: ClusterPlan, images: ImageSettings, service: PlannedService) {

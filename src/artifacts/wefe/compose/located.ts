@@ -11,6 +11,7 @@ import {
   type YAMLMap,
 } from "yaml";
 import type { Finding } from "../../../config/findings.js";
+import { lookalikeNear } from "../../../files/yaml-lookalikes.js";
 import { keyFinding } from "../../../topology/wefe/plan/package/findings.js";
 import { notUtf8, undecodedLine } from "../../../topology/wefe/plan/package/text.js";
 import type { SourceLocation } from "../../../topology/wefe/plan/package/types.js";
@@ -67,7 +68,13 @@ export function locateYaml(file: string, text: string, substitute: Substitute): 
     file,
     line: Math.max(1, lines.linePos(offset).line),
   });
-  if (document.errors.length > 0)
+  const [first] = document.errors;
+  const cause = first && lookalikeNear(text, ...first.pos);
+  if (cause) {
+    const { offset, ...problem } = cause;
+    return { findings: [keyFinding("compose-yaml", lineAt(offset), "", problem)] };
+  }
+  if (first)
     return {
       findings: document.errors.map((error) =>
         keyFinding("compose-yaml", lineAt(error.pos[0]), "", {

@@ -87,7 +87,16 @@ function relativeTo(main: string, { units, ...toolchain }: Inspected): DetectedS
     main,
     units.flatMap(({ manifests }) => manifests),
   );
-  const name = (path: string) => relative(root, path) || ".";
+  const name = (path: string) => {
+    const found = relative(root, path) || ".";
+    if (!/\p{Cc}/u.test(found)) return found;
+    throw new SourceError({
+      message: "a Dockerfile cannot name a path with a control character",
+      found,
+      allowed: "names without line breaks or other control characters",
+      remedy: "rename it",
+    });
+  };
   return {
     ...toolchain,
     root: relative(main, root) || ".",

@@ -125,7 +125,7 @@ const flowControlSwitch = "flow_control.enable";
 export const ignoredNodeConfig: UpdateRule = {
   id: "fisco-ignored-key",
   severity: "error",
-  holds: `up to version ${recommendedVersion}, \`nodeConfig\` must set only keys that the nodes apply`,
+  holds: `up to version ${recommendedVersion}, \`nodeConfig\` must set only keys and values that the nodes apply`,
   source: "FISCO-BCOS NodeConfig.cpp and GatewayConfig.cpp: a node ignores other keys without a message",
   check({ settings: { fisco } }, at) {
     // A later release may have keys that the table lacks.
@@ -146,6 +146,12 @@ export const ignoredNodeConfig: UpdateRule = {
             meant && !meant.endsWith("_") ? `write ${meant}, or remove the key` : "remove the key",
           );
         }
+        if (/^ | $/.test(String(nodeConfig[key])))
+          return refuse(
+            "a node would ignore the spaces around this value",
+            "a value that starts and ends with another character",
+            "remove those spaces",
+          );
         const isSwitched = flowControlSwitch in { ...fisco.nodeConfig, ...nodeConfig };
         if (section !== "flow_control" || isSwitched || !known.includes(flowControlSwitch)) return [];
         return refuse(

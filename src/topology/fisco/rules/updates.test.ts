@@ -129,3 +129,11 @@ test.each([
       remedy ? [remedy] : [],
     );
 });
+
+test.each([
+  ["%Severity% | %Message% ", ["remove those spaces"]],
+  ["%Severity% | %Message%", []],
+])("the nodeConfig value %j has the remedies %j", (format, remedies) => {
+  const found = refusals({ version: "3.16.3", nodeConfig: { "log.format": format } }, [], "trial");
+  expect(found.map((one) => one.remedy)).toEqual(remedies);
+});

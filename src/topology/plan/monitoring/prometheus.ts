@@ -1,7 +1,7 @@
 /** Plans the programs of the Prometheus project that a stack runs on servers. */
 
-import { stringify } from "yaml";
 import { limitsFor } from "../../../config/tiers.js";
+import { yamlText } from "../../../config/yaml/yaml-writer.js";
 import { endpoint } from "../../../runtime/endpoint.js";
 import { maxBackupAgeMs } from "../backup-window.js";
 import { dataVolume, type StackBase } from "../context.js";
@@ -133,10 +133,10 @@ export function prometheusServices(
         `--storage.tsdb.retention.size=${sizeMiB}MB`,
       ],
       files: [
-        textFile("prometheus.yml", stringify(configuration)),
+        textFile("prometheus.yml", yamlText(configuration)),
         textFile(
           "rules.yml",
-          stringify(
+          yamlText(
             ruleGroupsOf({
               stack,
               tier: settings.tier,
@@ -145,7 +145,6 @@ export function prometheusServices(
               runbookUrl,
               thresholds: settings.thresholds,
             }),
-            { lineWidth: 0 },
           ),
         ),
         ...client.files,

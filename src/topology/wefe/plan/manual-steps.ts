@@ -1,6 +1,6 @@
 import { endpoint } from "../../../runtime/endpoint.js";
 import type { FederationAddresses } from "./addresses.js";
-import { rootOrganizationId } from "./root-organization.js";
+import { rootOrganizationId, sqlString } from "./root-organization.js";
 import type { ServicePlan } from "./service.js";
 import type { DeployedSide } from "./sides.js";
 import { tunnelCommand, tunnelPort } from "./tunnel.js";
@@ -67,13 +67,12 @@ export function passwordSteps(
 
 function rootOrganizationStep({ name, rootOrganization }: DeployedSide): WefeManualStep[] {
   if (rootOrganization === undefined) return [];
-  const text = rootOrganization.replaceAll("\\", "\\\\").replaceAll("'", "''");
   return [
     {
       of: name,
       where: "MySQL, database welab_iam",
       what: "Run this SQL statement to rename the IAM root organisation.",
-      value: `update org_info set org_name='${text}' where id='${rootOrganizationId}';`,
+      value: `update org_info set org_name=${sqlString(rootOrganization)} where id='${rootOrganizationId}';`,
     },
   ];
 }

@@ -52,3 +52,6 @@ function noPassword({ vendor, side }: SideService): Finding {
       "follow the plan's manual steps, using the MySQL root password of this WeFe release, then accept this warning",
   });
 }
+
+/** Quotes a text for MySQL in its default SQL mode, in which a backslash escapes. */
+export const sqlString = (text: string): string => `'${text.replaceAll("\\", "\\\\").replaceAll("'", "''")}'`;

@@ -73,15 +73,24 @@ const modeOf = ({ serverMode }: { readonly serverMode?: string | undefined }) =>
   serverMode ? `ENV ${serverMode}\n` : "";
 
 const inImage = (...path: string[]) => posix.join("/src", ...path);
+
+/** COPY, ENV and WORKDIR expand variables and remove quotes like a shell, also in the JSON form. */
+const inQuotes = (path: string) => path.replace(/[$"\\]/g, "\\$&");
+const literal = (path: string) => (/[$"'\\]|\s$/.test(path) ? `"${inQuotes(path)}"` : path);
+
+/** Sources are also patterns of Go's `filepath.Match`. */
+function copyTo(target: string, sources: readonly string[]): string {
+  const patterns = sources.map((path) => path.replace(/[*?[\\]/g, "[\\$&]"));
+  return `COPY ${JSON.stringify([...patterns, target].map(literal))}`;
+}
+
 const manifestsOf = ({ units }: DetectedSource) => units.flatMap(({ manifests }) => manifests);
 
 /** Each instruction costs time, so files share one. A name without a dot may be a directory, which needs its own. */
 function copy(manifests: readonly string[]): string {
   const targetOf = (path: string) =>
     posix.basename(path).includes(".") ? inImage(posix.dirname(path), "/") : inImage(path);
-  return [...groupedBy(manifests, targetOf)]
-    .map(([target, paths]) => `COPY ${JSON.stringify([...paths, target])}`)
-    .join("\n");
+  return [...groupedBy(manifests, targetOf)].map(([target, paths]) => copyTo(target, paths)).join("\n");
 }
 
 const runIn = (directory: string, command: string) => `RUN cd ${quote(inImage(directory))} && ${command}`;
@@ -101,7 +110,7 @@ FROM $BUILDER AS modules
 ${args}
 ENV CGO_ENABLED=0 GOTOOLCHAIN=auto
 ${copy(manifestsOf(source))}
-WORKDIR ${inImage(source.main)}
+WORKDIR ${literal(inImage(source.main))}
 RUN go ${isVendored ? "version" : "mod download"}
 
 FROM modules AS imports
@@ -148,7 +157,7 @@ function nodeUnit(unit: BuildUnit): string {
     copy(unit.manifests),
     runIn(unit.directory, installCommand(unit)),
     ...unit.modules.flatMap(({ directory, scripts = [] }) => [
-      `COPY ${JSON.stringify([directory, inImage(directory)])}`,
+      copyTo(inImage(directory), [directory]),
       ...scripts.map((script) => runIn(directory, `${tool} run ${script}`)),
     ]),
   ].join("\n");
@@ -170,8 +179,8 @@ ${units.map(nodeUnit).join("\n")}
 ${runIn(directory, `${prune}find /src -type f '(' -name .npmrc -o -name '.yarnrc*' ')' -exec rm {} ';'`)}
 
 FROM $BUILDER
-ENV PATH="${[main, directory].map((one) => inImage(one, "node_modules/.bin")).join(":")}:$PATH"
-WORKDIR ${inImage(main)}
+ENV PATH="${[main, directory].map((one) => inQuotes(inImage(one, "node_modules/.bin"))).join(":")}:$PATH"
+WORKDIR ${literal(inImage(main))}
 USER 65532
 CMD ${JSON.stringify(["sh", "-c", start?.replace(/^node [^;&|]*$/, "exec $&") ?? `exec ${contractServer}`])}
 COPY --from=build /src /src
@@ -191,7 +200,7 @@ function java(source: DetectedSource, command: string, output: string): string {
 ARG RUNTIME
 FROM $BUILDER AS build
 ${copy(manifestsOf(source))}
-WORKDIR ${inImage(source.main)}
+WORKDIR ${literal(inImage(source.main))}
 RUN mkdir -p src/main/java && echo 'class Empty {}' >src/main/java/Empty.java && ${command}; cd / && rm -rf /src
 COPY . /src
 RUN ${command}

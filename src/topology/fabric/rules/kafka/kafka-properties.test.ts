@@ -43,6 +43,17 @@ test.each([
   expect(runRules([kafkaProperties], ordering)).toMatchObject([{ path: `kafkaProperties.${key}`, remedy }]);
 });
 
+test.each([
+  { value: 3, remedies: ['write "3.0"'] },
+  { value: "3.0", remedies: [] },
+  { value: 2.8, remedies: [] },
+])("the version $value gives the remedies $remedies", ({ value, remedies }) => {
+  const { ordering } = fabricWith({
+    "fabric.ordering.kafkaProperties": { "inter.broker.protocol.version": value },
+  });
+  expect(runRules([kafkaProperties], ordering).map(({ remedy }) => remedy)).toEqual(remedies);
+});
+
 test("the user cannot override any property that the plan sets on a broker", () => {
   const [broker] = planNetwork(settingsWith(), { stack: "test" }).services.filter(
     ({ role }) => role === "kafka",

@@ -55,7 +55,7 @@ function originOf(property: string): string | undefined {
 export const kafkaProperties: Rule<KafkaOrderingSettings> = {
   id: "kafka-property",
   severity: "error",
-  holds: "`kafkaProperties` must not contain managed properties or secrets",
+  holds: "`kafkaProperties` must not contain managed properties or secrets, and a version must be in quotes",
   source: "Fabric docs, kafka.rst: retention, leader election, replication and sizes depend on each other",
   check({ kafkaProperties: written }, at) {
     return Object.entries(written).flatMap(([key, value]) => {
@@ -66,6 +66,13 @@ export const kafkaProperties: Rule<KafkaOrderingSettings> = {
         .toLowerCase();
       const origin = originOf(property);
       const secret = isSecret(property, String(value));
+      if (origin === undefined && key.endsWith(".version") && Number.isInteger(value))
+        return at(["kafkaProperties", key], {
+          message: "YAML reads this version as a number, and drops its .0",
+          found: String(value),
+          allowed: "a version in quotes",
+          remedy: `write "${value}.0"`,
+        });
       if (origin === undefined && !secret)
         return key === property
           ? []

@@ -24,8 +24,8 @@ export function parseChecksums(text: string): Checksums {
   const lines: ChecksumLine[] = [];
   const unreadable: number[] = [];
   for (const [at, written] of text.split("\n").entries()) {
-    const one = written.replace(/\r$/, "");
-    if (one.trim() === "" || one.startsWith("#")) continue;
+    const one = written.trimEnd();
+    if (one === "" || one.startsWith("#")) continue;
     const [, escaped, sha256, path] = /^(\\?)([0-9a-fA-F]{64}) [ *](.+)$/.exec(one) ?? [];
     if (sha256 === undefined || path === undefined) unreadable.push(at + 1);
     else

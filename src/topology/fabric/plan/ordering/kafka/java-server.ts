@@ -1,3 +1,4 @@
+import { propertyValue } from "../../../../../protocols/formats/properties.js";
 import { quote } from "../../../../../runtime/ssh/quote.js";
 import type { PlannedFile, PlannedService } from "../../../../plan/model/service.js";
 import { sortedEntries } from "../../../../plan/names.js";
@@ -47,9 +48,9 @@ export function javaServer(
   };
 }
 
-/** Plans a Java properties file in {@link configDirectory}. Values are not escaped. */
+/** Plans a Java properties file in {@link configDirectory}. */
 export function propertiesFile(name: string, properties: Readonly<Record<string, string>>): PlannedFile {
-  const lines = sortedEntries(properties).map(([key, value]) => `${key}=${value}`);
+  const lines = sortedEntries(properties).map(([key, value]) => `${key}=${propertyValue(value)}`);
   return configurationFile(name, lines);
 }
 

@@ -1,6 +1,7 @@
 import { escapeKey } from "properties-file/escape";
 import { Properties, type PropertyNode } from "properties-file/parser";
 import type { Finding } from "../../../../../config/findings.js";
+import { propertyValue } from "../../../../../protocols/formats/properties.js";
 import { keyFinding } from "../findings.js";
 import type { Overlaid, OverlayChange } from "./types.js";
 
@@ -30,7 +31,7 @@ export function overlayProperties(
     if (same.length > 1) findings.push(duplicateKey(file, key, same));
     if (last === undefined) {
       findings.push(missing(file, key, value));
-      added.push(`${escapeKey(key, true)}=${escapedValue(value)}`);
+      added.push(`${escapeKey(key, true)}=${propertyValue(value)}`);
       changes.push({ file, key, to: value });
     } else if (last.value !== value) {
       edits.push({ of: last, line: lineWithValue(last, value) });
@@ -83,27 +84,7 @@ function lineWithValue(property: PropertyNode, value: string): string {
   const { leadingWhitespace, escapedKey, separatorLeading, separatorChar, separatorTrailing } = property;
   const separator = separatorChar ?? (separatorLeading === "" || /^[=:]/.test(value) ? "=" : "");
   return (
-    leadingWhitespace + escapedKey + separatorLeading + separator + separatorTrailing + escapedValue(value)
-  );
-}
-
-const escapes: Readonly<Record<string, string>> = {
-  "\\": "\\",
-  " ": " ",
-  "\t": "t",
-  "\n": "n",
-  "\r": "r",
-  "\f": "f",
-};
-
-/**
- * Escapes a value for Java, which reads these files as ISO 8859-1. The library's escape function is not used, because
- * it also escapes `:` and `=`. That would change the files of deployed services and replace their containers.
- */
-function escapedValue(value: string): string {
-  return value.replace(
-    /(?<=^ *) |\\|[^\x20-\x7e]/g,
-    (unit) => `\\${escapes[unit] ?? `u${unit.charCodeAt(0).toString(16).padStart(4, "0").toUpperCase()}`}`,
+    leadingWhitespace + escapedKey + separatorLeading + separator + separatorTrailing + propertyValue(value)
   );
 }
 

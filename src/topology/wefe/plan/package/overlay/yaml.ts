@@ -1,5 +1,6 @@
-import { isMap, isScalar, isSeq, LineCounter, type Node, parseDocument, type Scalar, stringify } from "yaml";
+import { isMap, isScalar, isSeq, LineCounter, type Node, parseDocument, type Scalar } from "yaml";
 import type { Finding } from "../../../../../config/findings.js";
+import { yamlText } from "../../../../../config/yaml/yaml-writer.js";
 import { keyFinding } from "../findings.js";
 import { yamlProblem } from "../yaml-problem.js";
 import { applyEdits, type TextEdit } from "./text-edits.js";
@@ -73,7 +74,7 @@ function scalarsAt(node: Node, path: readonly (string | number)[], key: string):
 function formatValue(scalar: Scalar, value: YamlSetting["value"]): string {
   if (scalar.type === "QUOTE_SINGLE") return `'${String(value).replaceAll("'", "''")}'`;
   if (scalar.type === "QUOTE_DOUBLE") return JSON.stringify(String(value));
-  return stringify(value, { lineWidth: 0 }).trimEnd();
+  return yamlText(value).trimEnd();
 }
 
 /** Pads a value that replaces an empty one, which may directly follow the colon or precede a comment. */

@@ -1,5 +1,11 @@
-import { describeLookalike, lookalike } from "../../files/lookalikes.js";
-import type { YamlProblem } from "./yaml-nodes.js";
+import { describeLookalike, lookalike } from "./lookalikes.js";
+
+/** A character that YAML reads as text, although it stands for syntax. */
+interface Lookalike {
+  readonly offset: number;
+  readonly message: string;
+  readonly remedy: string;
+}
 
 const space = "[\\u00a0\\u2000-\\u200f\\u202f\\u2060\\u3000]";
 
@@ -16,14 +22,13 @@ const asSyntax = new RegExp(
 );
 
 /** Finds a character between two offsets that looks like YAML's syntax, and would become part of a key or a value. */
-export function lookalikeIn(text: string, start: number, end: number): YamlProblem | undefined {
+export function lookalikeIn(text: string, start: number, end: number): Lookalike | undefined {
   for (const { index, 0: character } of text.slice(start, end).matchAll(lookalike)) {
     asSyntax.lastIndex = start + index;
     const typed = asSyntax.test(text) && describeLookalike(character);
     if (!typed) continue;
     return {
       offset: start + index,
-      rule: "yaml",
       message: `the line has ${typed.found}, which YAML reads as text`,
       remedy: `${typed.remedy}. If it belongs to a value, put the value in quotes`,
     };
@@ -32,7 +37,7 @@ export function lookalikeIn(text: string, start: number, end: number): YamlProbl
 }
 
 /** Like {@link lookalikeIn}, for the whole lines of a syntax error. */
-export function lookalikeNear(text: string, start: number, end: number): YamlProblem | undefined {
+export function lookalikeNear(text: string, start: number, end: number): Lookalike | undefined {
   const lineEnd = text.indexOf("\n", end);
   return lookalikeIn(text, text.lastIndexOf("\n", start) + 1, lineEnd < 0 ? text.length : lineEnd);
 }
