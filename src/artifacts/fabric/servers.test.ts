@@ -211,7 +211,12 @@ test.each<[string | undefined, Files]>([
     ),
   ],
 ])("the image selects the server of a chaincode with two modes: %s", async (setting, files) => {
-  expect(/^ENV (\w+=\w+)\n$(?![\s\S])/m.exec(await dockerfileOf(sourceProject(files)))?.[1]).toBe(setting);
+  const fromWindows = Object.entries(files).map(([name, text]) => [
+    name,
+    `\uFEFF${text.replaceAll("\n", "\r\n")}`,
+  ]);
+  for (const saved of [files, Object.fromEntries(fromWindows)])
+    expect(/\nENV (\w+=\w+)\n$/.exec(await dockerfileOf(sourceProject(saved)))?.[1]).toBe(setting);
 });
 
 test("a Node.js chaincode with its own server starts with its script", async () => {

@@ -19,7 +19,8 @@ const tools = {
     needsParent: /<parent>/,
     // A parent from a repository may configure the plugin.
     bundles: /maven-(shade|assembly)-plugin|spring-boot-maven-plugin|<parent>/,
-    plugin: "maven-shade-plugin",
+    // The shim depends on Bouncy Castle, whose signature would keep the merged jar from starting.
+    plugin: "maven-shade-plugin and a filter that excludes META-INF/*.SF from all artifacts",
   },
   gradle: {
     roots: ["settings.gradle", "settings.gradle.kts", "build.gradle", "build.gradle.kts"],
