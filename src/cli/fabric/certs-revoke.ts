@@ -10,11 +10,11 @@ import { logProgress, logWarning } from "../../runtime/scope.js";
 import { isClient, latestKey } from "../../topology/fabric/changes/pki/issued.js";
 import {
   consenterRemedy,
-  identitiesOf,
   isConsenterKey,
   mergeRevocations,
   organizationOf,
 } from "../../topology/fabric/changes/pki/revocation.js";
+import { identitiesOf } from "../../topology/fabric/changes/pki/rotation.js";
 import { monitorUser } from "../../topology/fabric/plan/organizations.js";
 import { writeSetting } from "../stack-file/edit-stack-file.js";
 import type { CertificateInventory } from "./certs-inventory.js";

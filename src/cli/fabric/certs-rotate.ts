@@ -6,14 +6,11 @@ import { openStack } from "../../operations/stack/open.js";
 import { readSettings } from "../../operations/stack/project.js";
 import { type CertificateSummary, summarize } from "../../protocols/formats/certificate-summary.js";
 import { latestKey } from "../../topology/fabric/changes/pki/issued.js";
-import {
-  identitiesOf,
-  mergeRevocations,
-  organizationOf,
-} from "../../topology/fabric/changes/pki/revocation.js";
+import { mergeRevocations, organizationOf } from "../../topology/fabric/changes/pki/revocation.js";
 import {
   cannotRekeyOrderer,
   cannotRotateCa,
+  identitiesOf,
   rotationOf,
 } from "../../topology/fabric/changes/pki/rotation.js";
 import { writtenRevocations } from "../../topology/fabric/changes/pki/trust.js";

@@ -5,6 +5,7 @@ import {
 } from "../../../protocols/fabric/blocks/policy/policy-text.js";
 import { fabricCollectionDefaults } from "../../../protocols/fabric/definition.js";
 import type { SignatureTree } from "../../../protocols/policy.js";
+import { allNamed } from "../../plan/services-on.js";
 import type { Rule, Violation } from "../../rules/rule.js";
 import { everyEligiblePeer, isReadByOthers } from "../plan/chaincode/collection-defaults.js";
 import { holdersOf, isOrConcatenation } from "../plan/chaincode/collections.js";
@@ -25,9 +26,9 @@ export const collectionShape: Rule<FabricSettings> = {
           ? fabricCollectionDefaults.maxPeerCount
           : everyEligiblePeer;
         const { name, requiredPeerCount = 0, maxPeerCount = byDefault } = collection;
-        const first = collections.findIndex((other) => other.name === name);
+        const [first] = allNamed(collections, name);
         const findings = [];
-        if (first !== index)
+        if (first !== collection)
           findings.push(
             at([...path, "name"], {
               message: "duplicate collection name",

@@ -104,7 +104,9 @@ const sharedSequence: Rule<FabricSettings> = {
             "set it to 1 for a new chaincode, or to the sequence that npx consortium chaincode list shows",
         });
       // Otherwise a partner's name may be misspelt, which another rule reports.
-      const own = Object.keys(fabric.organizations).filter((one) => channel.organizations.includes(one));
+      const own = [...new Set(channel.organizations)].filter((one) =>
+        Object.hasOwn(fabric.organizations, one),
+      );
       if (next && !isShared && own.length === channel.organizations.length)
         return at([...path, "next"], {
           message: "no other owner has to approve an upgrade in this channel",

@@ -6,6 +6,7 @@
 import type { ClusterPlan } from "../model/plan.js";
 import type { PlannedService } from "../model/service.js";
 import { inSyncAnswer, readinessPort } from "../monitoring/readiness.js";
+import { indexBy } from "../services-on.js";
 import { escapeDollars } from "./containers.js";
 
 /** Takes a host, a port and a member's name. Images that are based on Alpine have BusyBox, and the others have bash. */
@@ -17,9 +18,11 @@ fi
 echo "\${answer:-the exporter does not respond}"
 [ "$answer" = "${inSyncAnswer}" ]`;
 
+const withRole = indexBy(({ role }: PlannedService) => role);
+
 /** Returns the startup probe of a quorum member's container. It never gives up, which would kill the container. */
 export function startupProbeOf({ services }: ClusterPlan, { name }: PlannedService) {
-  const ports = services.find(({ role }) => role === "exporter")?.ports;
+  const ports = withRole(services, "exporter")[0]?.ports;
   const exporter = ports?.find((port) => port.name === readinessPort);
   if (!exporter) throw new Error(`no exporter in the plan, which ${name} needs`);
   const command = ["sh", "-c", startupScript, "sh", exporter.address, String(exporter.port), name];

@@ -3,6 +3,7 @@ import { usesBrokers } from "../../../../protocols/fabric/consensus-traits.js";
 import { summarize } from "../../../../protocols/formats/certificate-summary.js";
 import type { Status } from "../../../../state/status.js";
 import { identityRule } from "../../../changes/identities.js";
+import { allNamed } from "../../../plan/services-on.js";
 import { type Rule, runRules } from "../../../rules/rule.js";
 import { sharesOrdering } from "../../plan/partners.js";
 import type { PlanWithFabric } from "../../plan/types.js";
@@ -58,9 +59,10 @@ export function formerChannels(plan: PlanWithFabric, status: Status): Channels {
 
 /** Returns errors for deployed channels whose `invitation` was added or removed, or that were deleted. */
 export function channelIdentityErrors({ networks: { fabric } }: PlanWithFabric, status: Status): Finding[] {
+  const deleted = deletedChannelsIn(status);
   return fabric.channels.flatMap(({ name, invitation }) => {
     // An invitation leads to the same ledger again.
-    if (name === channelBeingDeleted(status) || (!invitation && deletedChannelsIn(status).includes(name)))
+    if (name === channelBeingDeleted(status) || (!invitation && deleted.includes(name)))
       return {
         path: `fabric.channels.${name}`,
         rule: identityRule.id,
@@ -157,7 +159,7 @@ export function recordedGenesisHash(status: Status, channel: string): string | u
 }
 
 const isPlanned = (plan: PlanWithFabric, channel: string) =>
-  plan.networks.fabric.channels.some(({ name }) => name === channel);
+  allNamed(plan.networks.fabric.channels, channel).length > 0;
 
 /** Returns the recorded members that the stack file has not listed since the channel was re-added. */
 function unmanagedMembers(status: Status, channel: string): [mspId: string, domain: string][] {

@@ -196,6 +196,7 @@ function definitionRefusals({ channels }: FabricPlan, status: Records): Finding[
 /** A peer is paused before others join, and they can fetch private data only from a running peer. */
 function exchangedPeers({ channels, organizations }: FabricPlan, status: Records): Finding[] {
   return channels.flatMap((channel) => {
+    if (!channel.paused) return [];
     const { peers = [], paused = [] } = status.channels.get(channel.name)?.applied ?? {};
     return organizations.flatMap(({ name, peers: own }) => {
       const serving = own.filter((one) => peers.includes(one) && !paused.includes(one));

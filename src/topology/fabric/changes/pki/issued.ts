@@ -1,6 +1,7 @@
 import type { Revocation } from "../../../../config/fabric/certificates.js";
 import type { OrganizationRotation } from "../../../../config/fabric/schema.js";
 import type { CertificateSummary } from "../../../../protocols/formats/certificate-summary.js";
+import { indexBy } from "../../../plan/services-on.js";
 import type { FabricCaRevocation } from "../../plan/types.js";
 
 /** Name of the resource that holds the {@link CaDatabase}. */
@@ -79,9 +80,15 @@ export interface Issued extends CaDatabase {
   readonly orderers: readonly string[];
 }
 
+/** Returns the keys of an identity. */
+export const keysOf = indexBy(({ identity }: IdentityKey) => identity);
+
+/** Returns the keys of the identities in a domain. */
+export const keysInDomain = indexBy(({ identity }: IdentityKey) => domainOf(identity));
+
 /** Returns the newest key of an identity. */
 export function latestKey({ keys }: Pick<Issued, "keys">, identity: string): IdentityKey | undefined {
-  return keys.filter((key) => key.identity === identity).sort((a, b) => b.generation - a.generation)[0];
+  return keysOf(keys, identity).toSorted((a, b) => b.generation - a.generation)[0];
 }
 
 /** Returns the generation of an identity's key after an update. @param replaced the revoked and retired keys */

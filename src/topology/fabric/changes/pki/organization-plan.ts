@@ -16,7 +16,7 @@ import { issuedIn } from "../../state/pki.js";
 import type { ConsenterKeys } from "./consenter-keys.js";
 import { clientCaResource } from "./fabric-ca.js";
 import type { IdentityKey, RetiredCertificate } from "./issued.js";
-import { domainOf, localRevocations, nextGeneration } from "./issued.js";
+import { domainOf, keysInDomain, keysOf, localRevocations, nextGeneration } from "./issued.js";
 import type { Publication } from "./publication.js";
 import { hasRevokedKey } from "./revocation.js";
 import { casOf } from "./rotation.js";
@@ -149,7 +149,7 @@ export function planOrganizationPki(
     retiredKeys: [
       // Once a move to the signer is complete, the state keeps no admin key.
       ...retiredIdentityKeys(
-        issuedIn(status).keys.filter(isOwn),
+        keysInDomain(issuedIn(status).keys, domain),
         generations,
         admin?.fingerprint && !ca.other ? admin.commonName : undefined,
       ),
@@ -216,7 +216,7 @@ function keyGenerations({ domain }: PlannedOrganization, issuing: PlannedCa, con
     .filter(({ isExternal }) => issuing.isExternal || !isExternal)
     .flatMap(({ certificate }) => (certificate ? summarize(certificate).key : []));
   const next = (all: readonly IdentityKey[], identity: string) => {
-    const usable = all.filter((one) => one.identity === identity && certified.includes(one.fingerprint));
+    const usable = keysOf(all, identity).filter((one) => certified.includes(one.fingerprint));
     return nextGeneration(usable.length > 0 ? usable : all, identity, replaced);
   };
   return {

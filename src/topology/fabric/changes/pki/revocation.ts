@@ -16,7 +16,14 @@ import { material, withMspFiles } from "../../plan/material.js";
 import type { FabricPlan, PlannedOrganization, PlanWithFabric } from "../../plan/types.js";
 import { clientCaRules, withRecordedCrls } from "./client-cas.js";
 import { type CaDatabase, domainOf, type Issued, latestKey, localRevocations } from "./issued.js";
-import { casOf, intermediateCaKept, rotationRules, trustedChains } from "./rotation.js";
+import {
+  casOf,
+  identitiesOf,
+  intermediateCaKept,
+  organizationsOf,
+  rotationRules,
+  trustedChains,
+} from "./rotation.js";
 import { signerRules } from "./signer-keys.js";
 import { earlierKeyValid, replacedNodeKeys } from "./unnamed-keys.js";
 
@@ -26,11 +33,6 @@ const withDomain = indexBy(({ domain }: PlannedOrganization) => domain);
 export function organizationOf(fabric: FabricPlan, identity: string): PlannedOrganization | undefined {
   const domain = domainOf(identity);
   return withDomain(fabric.organizations, domain)[0] ?? withDomain(fabric.ordering.organizations, domain)[0];
-}
-
-/** Returns the names of an organisation's admin, users and nodes. */
-export function identitiesOf({ domain, users, peers, orderers }: PlannedOrganization): string[] {
-  return [...["Admin", ...users].map((user) => `${user}@${domain}`), ...peers, ...orderers];
 }
 
 /** Merges revocations into one entry per key, with all its known serial numbers and the first entry's date. */
@@ -157,10 +159,11 @@ const userNotRevoked: Rule<Subject> = {
   source: "Fabric docs, msp.rst: every certificate of the CA is valid until a CRL lists it",
   check({ stack, written, issued, certificates, revoked }, at) {
     const users = new Set(issued.keys.map(({ identity }) => identity).filter((name) => name.includes("@")));
+    const named = new Set(organizationsOf(written).flatMap(identitiesOf));
     return [...users].flatMap((user) => {
       // An organisation that leaves the stack must leave all channels (`organization-in-channel`), with its users.
       const organization = organizationOf(written, user);
-      if (!organization || identitiesOf(organization).includes(user)) return [];
+      if (!organization || named.has(user)) return [];
       if (certificates.every(({ name, key }) => name !== user || revoked.some((one) => one.key === key)))
         return [];
       return at(["organizations", organization.name, "users"], {
@@ -180,10 +183,13 @@ const attributeNotRevoked: Rule<Subject> = {
   source:
     "Fabric docs, msp.rst: an earlier certificate stays valid, with its attributes, until a CRL lists it",
   check({ stack, written, issued, certificates, revoked }, at) {
+    const users = new Set(
+      written.organizations.flatMap(({ users, domain }) => users.map((one) => `${one}@${domain}`)),
+    );
     const lost = certificates.flatMap(({ name, key }, index) => {
       const organization = organizationOf(written, name);
       const user = name.split("@")[0] ?? "";
-      if (!organization?.users.includes(user) || revoked.some((one) => one.key === key)) return [];
+      if (!organization || !users.has(name) || revoked.some((one) => one.key === key)) return [];
       const planned = organization.enrollments?.[user]?.attributes ?? {};
       return Object.entries(attributesIn(issued.certificates[index] ?? ""))
         .filter(([attribute, value]) => planned[attribute] !== value)

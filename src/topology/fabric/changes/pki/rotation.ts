@@ -15,6 +15,7 @@ import {
   phaseValues,
   resetTo,
 } from "../../../changes/ca-rotation.js";
+import { allNamed } from "../../../plan/services-on.js";
 import type { Rule } from "../../../rules/rule.js";
 import { foreignMembers } from "../../plan/partners.js";
 import type { FabricPlan, PlannedOrganization } from "../../plan/types.js";
@@ -23,6 +24,7 @@ import {
   caDatabaseName,
   domainOf,
   type Issued,
+  keysInDomain,
   latestKey,
   localRevocations,
   pendingRevocations,
@@ -46,6 +48,11 @@ export function casOf({ caRotations }: Pick<Issued, "caRotations">, organization
 export const organizationsOf = ({ organizations, ordering }: FabricPlan) => [
   ...new Map([...ordering.organizations, ...organizations].map((one) => [one.name, one])).values(),
 ];
+
+/** Returns the names of an organisation's admin, users and nodes. */
+export function identitiesOf({ domain, users, peers, orderers }: PlannedOrganization): string[] {
+  return [...["Admin", ...users].map((user) => `${user}@${domain}`), ...peers, ...orderers];
+}
 
 /** Returns the common names of an organisation's trusted identity CAs, the issuing one first. */
 export function trustedCaNames(
@@ -195,12 +202,11 @@ export function cannotRekeyOrderer(fabric: FabricPlan, issued: Issued) {
 
 /** Returns why an organisation's CA rotation cannot be in the phase that the plan names, or undefined if it can. */
 export function cannotRotateCa(fabric: FabricPlan, issued: Issued, organization: string) {
-  const planned = organizationsOf(fabric).find(({ name }) => name === organization);
+  const [planned] = [fabric, fabric.ordering].flatMap((one) => allNamed(one.organizations, organization));
   const [desired, started] = [fabric, issued].map(({ caRotations }) => rotationOf(caRotations, organization));
   const steps = phaseCount(desired) - phaseCount(started);
   // In a new organisation, no node or channel trusts an earlier CA.
-  if (!planned || issued.keys.every(({ identity }) => domainOf(identity) !== planned.domain))
-    return undefined;
+  if (!planned || keysInDomain(issued.keys, planned.domain).length === 0) return undefined;
   // The new CAs have issued nothing yet, and a signer can lose their keys.
   if (steps === -1 && started?.phase === "trust" && planned.signer) return undefined;
   const misplaced = phaseOutOfOrder(desired, started);

@@ -7,7 +7,7 @@ import { appliedPlan } from "../../../plan/model/plan.js";
 import type { Rule, UpdateRule } from "../../../rules/rule.js";
 import type { FabricPlan, PlannedOrganization } from "../../plan/types.js";
 import { issuedIn } from "../../state/pki.js";
-import { type Issued, nextGeneration } from "./issued.js";
+import { type Issued, keysOf, nextGeneration } from "./issued.js";
 import { casOf, organizationsOf, retiredCertificates, rotationOf } from "./rotation.js";
 
 /** A key that an update takes from a signer. */
@@ -46,7 +46,7 @@ export function signerKeys(
       [...new Set([issuing, other])].flatMap((generation) => {
         const name = caLabel(kind, generation);
         const commonName = `${name}.${domain}`;
-        const stored = issued.caKeys?.find(({ identity }) => identity === `${organization.name}-${name}`);
+        const stored = issued.caKeys && keysOf(issued.caKeys, `${organization.name}-${name}`)[0];
         const given = intermediateCas?.[commonName];
         const known = stored ?? given;
         if (known ? !known.isExternal : !signer) return [];
@@ -58,7 +58,7 @@ export function signerKeys(
   if (cas.every(({ name }) => name !== caLabel("ca", issuing))) return cas;
   const commonName = `Admin@${domain}`;
   const generation = nextGeneration(issued.keys, commonName, replacedKeys(fabric, issued));
-  const stored = issued.keys.find((one) => one.identity === commonName && one.generation === generation);
+  const stored = keysOf(issued.keys, commonName).find((one) => one.generation === generation);
   if (stored && !stored.isExternal) return cas;
   const name = caLabel("admin", generation);
   return [{ kind: "admin", name, commonName, fingerprint: stored?.fingerprint, isOptional: false }, ...cas];

@@ -10,7 +10,7 @@ import type { Rule, UpdateRule } from "../../../rules/rule.js";
 import type { FabricPlan, PlannedOrganization } from "../../plan/types.js";
 import { issuedIn } from "../../state/pki.js";
 import { domainOf, type Issued, pendingRevocations } from "./issued.js";
-import { organizationsOf, retiredCertificates } from "./rotation.js";
+import { identitiesOf, organizationsOf, retiredCertificates } from "./rotation.js";
 
 interface UnnamedKey {
   readonly identity: string;
@@ -50,12 +50,14 @@ export function deliveredIn(fabric: FabricPlan, status: Status): Issued {
 
 /** Returns the keys of the nodes that are removed before an update with them has passed the preflight. No server had them. */
 function abandonedKeys(fabric: FabricPlan, status: Status): string[] {
-  const nodes = [fabric, appliedPlan(status)?.networks.fabric ?? fabric]
-    .flatMap(organizationsOf)
-    .flatMap(({ peers, orderers }) => [...peers, ...orderers]);
+  const nodes = new Set(
+    [fabric, appliedPlan(status)?.networks.fabric ?? fabric]
+      .flatMap(organizationsOf)
+      .flatMap(({ peers, orderers }) => [...peers, ...orderers]),
+  );
   const passed = Date.parse(status.resources.get("revision")?.modified ?? "");
   return issuedIn(status)
-    .keys.filter(({ identity }) => !identity.includes("@") && !nodes.includes(identity))
+    .keys.filter(({ identity }) => !identity.includes("@") && !nodes.has(identity))
     .filter(
       ({ resource }) => status.isNew || Date.parse(status.resources.get(resource)?.created ?? "") > passed,
     )
@@ -98,7 +100,8 @@ function pathOf({ organizations }: FabricPlan, { name, users }: PlannedOrganizat
 
 /** Returns the keys that would be valid after an update, although no user or node of the plan has them. */
 function unnamedKeys(fabric: FabricPlan, issued: Issued): UnnamedKey[] {
-  const organizations = organizationsOf(fabric);
+  const organizations = Map.groupBy(organizationsOf(fabric), ({ domain }) => domain);
+  const named = new Set(organizationsOf(fabric).flatMap(identitiesOf));
   const requested = requestedKeys(fabric);
   const stored = new Set(issued.keys.map(({ fingerprint }) => fingerprint));
   const revoked = new Set([...issued.revoked, ...fabric.revoked].map(({ key }) => key));
@@ -106,14 +109,11 @@ function unnamedKeys(fabric: FabricPlan, issued: Issued): UnnamedKey[] {
   const found = issued.certificates.flatMap((pem): UnnamedKey | [] => {
     const { name: identity, key, serial } = summarize(pem);
     // An organisation that leaves the stack must leave all channels (`organization-in-channel`).
-    const organization = organizations.find(({ domain }) => domain === domainOf(identity));
+    const organization = organizations.get(domainOf(identity))?.[0];
     if (!organization || revoked.has(key) || retired.has(serial) || requested.get(identity) === key)
       return [];
-    const { domain, users, peers, orderers } = organization;
     const isNode = !identity.includes("@");
-    const isNamed = isNode
-      ? [...peers, ...orderers].includes(identity)
-      : ["Admin", ...users].some((user) => `${user}@${domain}` === identity);
+    const isNamed = named.has(identity);
     const isReplacedByCsr = requested.has(identity) && issued.exportedKeys?.includes(key);
     // `user-not-revoked` refuses the removal of a user.
     if (stored.has(key) && (isNamed ? !isReplacedByCsr : !isNode)) return [];

@@ -10,7 +10,7 @@ import {
   normalCollection,
 } from "../../../../protocols/fabric/definition.js";
 import { sortedEntries } from "../../../plan/names.js";
-import { indexBy } from "../../../plan/services-on.js";
+import { allNamed, indexBy } from "../../../plan/services-on.js";
 import { chaincodeSubject } from "../../changes/history/records.js";
 import { hasOtherOwners } from "../../rules/stack.js";
 import type { FabricContext } from "../context.js";
@@ -73,7 +73,7 @@ export function planCollections(
     return deployed === everyEligiblePeer ? deployed : fabricCollectionDefaults.maxPeerCount;
   };
   return settings.collections.map((written) => {
-    const deployed = known.find((one) => one.name === written.name);
+    const [deployed] = allNamed(known, written.name);
     const defaults = Object.entries({
       maxPeerCount: maxPeerCount(deployed?.maxPeerCount),
       memberOnlyRead: deployed?.memberOnlyRead ?? true,
