@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { checks, checkTable, clusterChecks } from "../../src/actions/preflight/catalogue.js";
 import { vendorChecks } from "../../src/actions/wefe/check-vendor.js";
 import { stackSchema } from "../../src/config/schema.js";
+import { formatLimit, type InputLimit, inputLimits } from "../../src/files/limits.js";
 import { checkoutPath } from "../../src/runtime/checkout.js";
 import { alarms } from "../../src/topology/health/status/evaluate.js";
 import { ruleGroups } from "../../src/topology/rules/index.js";
@@ -25,6 +26,7 @@ export function generatedFiles(): Readonly<Record<string, string>> {
       "shares of a row",
       wefeTierTable(),
     ),
+    "docs/reference/limits.md": withPart("docs/reference/limits.md", "limits", limitsTable()),
     "docs/reference/tested.md": withPart("docs/reference/tested.md", "features", featureTable()),
     "docs/reference/alarms.md": withPart("docs/reference/alarms.md", "alarms", alarmTable()),
     "docs/reference/checks.md": withPart(
@@ -40,6 +42,15 @@ function featureTable(): string {
     JSON.parse(readFileSync(checkoutPath("test", "faults", "results.json"), "utf8")),
   );
   return markdownTable(header, rows).trimEnd();
+}
+
+function limitsTable(): string {
+  const rows = Object.values<InputLimit>(inputLimits).map((one) => [
+    one.subject,
+    formatLimit(one),
+    one.note ?? "",
+  ]);
+  return markdownTable(["Input", "Limit", "Notes"], rows).trimEnd();
 }
 
 function alarmTable(): string {

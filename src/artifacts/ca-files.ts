@@ -3,11 +3,9 @@ import { resolve } from "node:path";
 import { type Finding, fileFinding } from "../config/findings.js";
 import type { ImageSettings, StackSettings } from "../config/schema.js";
 import { FileError } from "../files/file-error.js";
+import { formatLimit, inputLimits } from "../files/limits.js";
 import type { Packages } from "../topology/plan/context.js";
 import { readPemFile } from "./pem-file.js";
-
-/** The certificates reach an action in an environment variable, which Linux limits to 128 KiB. */
-const maxBytes = 64 * 1024;
 
 interface ReadCa<Key extends keyof Packages> {
   readonly packages: Pick<Packages, Key>;
@@ -43,7 +41,7 @@ function readCaFile(
   if (text instanceof FileError)
     return { findings: [{ ...fileFinding(setting.path, text), ...setting, found: file }] };
   const pem = certificatesIn(text);
-  if (pem !== "" && pem.length <= maxBytes) return { pem, findings: [] };
+  if (pem !== "" && pem.length <= inputLimits.caCertificates.most) return { pem, findings: [] };
   const finding: Finding = {
     ...setting,
     severity: "error",
@@ -53,7 +51,7 @@ function readCaFile(
     remedy: "name the CA's certificate, and check that the file is complete",
   };
   const tooLarge = {
-    message: `the file has more than ${maxBytes / 1024} KiB of certificates`,
+    message: `the file has more than ${formatLimit(inputLimits.caCertificates)} of certificates`,
     remedy: `use a file with only the ${holder}'s CA, instead of a system's CA bundle`,
   };
   return { findings: [pem === "" ? finding : { ...finding, ...tooLarge }] };

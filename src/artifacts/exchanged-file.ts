@@ -1,14 +1,15 @@
 import { existsSync, mkdirSync, renameSync, statSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { decodeText } from "../files/decode.js";
+import { inputLimits } from "../files/limits.js";
 import { readBytes } from "../files/read.js";
-import { InvalidFileError, maxExchangedBytes, requirePublic } from "../protocols/exchange.js";
+import { InvalidFileError, requirePublic } from "../protocols/exchange.js";
 
 /** Reads a file that another owner sent. @throws FileError if it is unreadable, too large or has a private key */
 export function readExchangedFile(path: string): Buffer {
   // A received archive may hold a pipe, which would block.
   if (existsSync(path) && !statSync(path).isFile()) throw new InvalidFileError("it is not a regular file");
-  const bytes = readBytes(path, maxExchangedBytes);
+  const bytes = readBytes(path, inputLimits.exchangedFile.most);
   requirePublic(bytes.toString("latin1"));
   return bytes;
 }

@@ -1,13 +1,14 @@
 import { z } from "zod";
+import { excessiveCounts } from "./counts.js";
 import { clone } from "./errors/assumed.js";
 import { valueAt } from "./errors/issues.js";
 import { countFindings, type Finding, hasErrors, type Path, renderFindings } from "./findings.js";
 import { type ImageLock, readImageLock } from "./image-lock.js";
-import { readNetworkFiles } from "./networks.js";
+import { networkCounts, readNetworkFiles } from "./networks.js";
 import { parseAll } from "./parse.js";
 import type { SettingFile } from "./project-files.js";
 import { type ServerSettings, type StackSettings, stackSchema } from "./schema.js";
-import { readServers } from "./servers.js";
+import { readServers, serverCount } from "./servers.js";
 import { formatStackName, stackNameFindings } from "./stack-name.js";
 
 export { readStackFile } from "./stack-file.js";
@@ -70,6 +71,13 @@ export function loadStack(
 ): LoadedStack {
   const own = parseAll(ownSchema, raw);
   const servers = readServers(raw, where.directory);
+  const excessive = excessiveCounts([
+    serverCount(raw, servers.value),
+    ...(own.value ? networkCounts(own.value) : []),
+  ]);
+  // No file is read and no rule runs, because their time is bounded only below the limits.
+  if (excessive.length > 0)
+    return { stack: where.stack, settings: undefined, findings: excessive, assumed: [] };
   // An unknown key may be the misspelt source of the servers.
   const excused = own.assumed.some(([key, ...below]) => below.length === 0 && sources.includes(String(key)));
   const serverFindings = servers.findings.filter(({ rule }) => !(excused && rule === "servers-missing"));

@@ -1,14 +1,18 @@
+import type { Count } from "./counts.js";
 import { commonUnsupported, type UnsupportedFeature } from "./errors/unsupported.js";
 import { readChaincodeFiles } from "./fabric/chaincode-files.js";
+import { fabricCounts } from "./fabric/counts.js";
 import { type FabricSettings, fabric } from "./fabric/schema.js";
 import { fabricTiers } from "./fabric/tiers.js";
 import { fabricUnsupported } from "./fabric/unsupported.js";
-import { fisco } from "./fisco/schema.js";
+import { fiscoCounts } from "./fisco/counts.js";
+import { type FiscoSettings, fisco } from "./fisco/schema.js";
 import { fiscoTiers } from "./fisco/tiers.js";
 import { fiscoUnsupported } from "./fisco/unsupported.js";
 import type { SettingFile } from "./project-files.js";
 import type { TierRows } from "./tier-rows.js";
-import { wefe } from "./wefe/schema.js";
+import { wefeCounts } from "./wefe/counts.js";
+import { type WefeSettings, wefe } from "./wefe/schema.js";
 import { wefeUnsupported } from "./wefe/unsupported.js";
 
 /** The settings schema of each network type, by key. A stack has at least one network. */
@@ -41,4 +45,17 @@ export function readNetworkFiles(
   directory: string,
 ): SettingFile[] {
   return settings.fabric ? readChaincodeFiles(settings.fabric, directory) : [];
+}
+
+/** Counts the parts of a stack's networks. */
+export function networkCounts(settings: {
+  readonly fabric?: FabricSettings | undefined;
+  readonly fisco?: FiscoSettings | undefined;
+  readonly wefe?: WefeSettings | undefined;
+}): Count[] {
+  return [
+    ...(settings.fabric ? fabricCounts(settings.fabric) : []),
+    ...(settings.fisco ? fiscoCounts(settings.fisco) : []),
+    ...(settings.wefe ? wefeCounts(settings.wefe) : []),
+  ];
 }

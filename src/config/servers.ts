@@ -1,5 +1,7 @@
 import { resolve } from "node:path";
 import { z } from "zod";
+import { inputLimits } from "../files/limits.js";
+import { type Count, entriesIn } from "./counts.js";
 import type { Finding } from "./findings.js";
 import { type Parsed, parseAll } from "./parse.js";
 import { name, server } from "./server-schema.js";
@@ -32,6 +34,20 @@ export function readServers(raw: Readonly<Record<string, unknown>>, directory: s
   return {
     ...parsed,
     findings: parsed.findings.map((finding) => ({ ...finding, path: locate(finding.path, inventory) })),
+  };
+}
+
+/** Counts the servers that {@link readServers} has returned. */
+export function serverCount(
+  { inventory }: Readonly<Record<string, unknown>>,
+  servers: Servers | undefined,
+): Count {
+  return {
+    path: typeof inventory === "string" ? inventory : "servers",
+    of: "servers",
+    count: entriesIn(servers),
+    limit: inputLimits.servers,
+    remedy: "remove the servers that the stack does not use",
   };
 }
 

@@ -45,6 +45,12 @@ test.each([
   expect({ findings, refusals }).toMatchObject({ findings: [], refusals: refused });
 });
 
+test("a character that Go escapes counts with its escape sequence", () => {
+  const config = { "consortium:tier": "trial", "consortium:fabric": { note: "&".repeat(19_000) } };
+  const { refusals } = readStackFile(written("escaped.yaml", JSON.stringify({ config })));
+  expect(refusals).toMatchObject([{ rule: "too-large", found: expect.stringMatching(/^130 KiB/) }]);
+});
+
 test("a secret is replaced by a placeholder", () => {
   const path = written(
     "secret.yaml",

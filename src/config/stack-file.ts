@@ -1,5 +1,6 @@
 import { existsSync } from "node:fs";
 import { basename, dirname, join, relative, resolve } from "node:path";
+import { formatLimit, inputLimits } from "../files/limits.js";
 import { secretPlaceholder } from "./errors/redact.js";
 import type { Finding } from "./findings.js";
 import { isMap } from "./is-map.js";
@@ -125,12 +126,12 @@ function ignoredFiles(stackFile: string, project: PulumiProject): Finding[] {
   );
 }
 
-/** Linux's limit for one environment variable (MAX_ARG_STRLEN). */
-const variableBytes = 128 * 1024;
+/** Returns a text with the length of Go's JSON, which escapes the characters of HTML. */
+const goJson = (value: unknown) => JSON.stringify(value).replace(/[<>&]/g, "\\u0000");
 
 /**
  * Pulumi passes the configuration to the program in one variable, as a JSON map of texts. With a longer one, the program
- * cannot start, so it cannot report this itself. A secret counts with its ciphertext, which is longer.
+ * and the provider cannot start, so they cannot report this. A secret counts with its ciphertext, which is longer.
  */
 function sizeFindings(
   values: Readonly<Record<string, unknown>>,
@@ -140,9 +141,10 @@ function sizeFindings(
   const texts = [
     ...Object.entries(config).filter(([key]) => settingOf(key, project) === undefined),
     ...Object.entries(values).map(([name, value]) => [`${namespace}:${name}`, value] as const),
-  ].map(([key, value]) => [key, typeof value === "string" ? value : JSON.stringify(value)] as const);
-  const bytes = Buffer.byteLength(`PULUMI_CONFIG=${JSON.stringify(Object.fromEntries(texts))}`);
-  if (bytes < variableBytes) return [];
+  ].map(([key, value]) => [key, typeof value === "string" ? value : goJson(value)] as const);
+  const passed = texts.map(([key, text]) => [key.replace(":", ":config:"), text]);
+  const bytes = Buffer.byteLength(`PULUMI_CONFIG=${goJson(Object.fromEntries(passed))}`);
+  if (bytes < inputLimits.settings.most) return [];
   const [largest] = texts.reduce((a, b) => (b[1].length > a[1].length ? b : a));
   return [
     {
@@ -151,7 +153,7 @@ function sizeFindings(
       severity: "error",
       message: "Pulumi cannot start the program with these settings on Linux",
       found: `${Math.ceil(bytes / 1024)} KiB of settings, of which this is the largest`,
-      allowed: "less than 128 KiB",
+      allowed: `less than ${formatLimit(inputLimits.settings)}`,
       remedy:
         "shorten it. Many servers belong in consortium:inventory, and many users at a CA (docs/guides/scale.md)",
     },

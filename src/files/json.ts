@@ -1,14 +1,13 @@
 /** The one parser of the JSON that users bring. */
+
 import { type JSONVisitor, printParseErrorCode, visit } from "jsonc-parser";
 import { FileError } from "./file-error.js";
+import { inputLimits } from "./limits.js";
 import { describeLookalike, lookalike } from "./lookalikes.js";
-
-/** The limit of nested objects and arrays. The settings need 10 levels. */
-export const maxNesting = 32;
 
 /** How a JSON file is parsed. */
 export interface JsonOptions {
-  /** Default: {@link maxNesting}. */
+  /** Default: `inputLimits.nesting`. */
   readonly maxDepth?: number;
   /** `last` is for the file of another program, which uses the last value. Default: `refuse`. */
   readonly duplicateKeys?: "refuse" | "last";
@@ -39,7 +38,10 @@ export function jsonMembers(text: string, options: JsonOptions = {}): Map<string
 }
 
 /** Returns the keys of the outermost object. `JSON.parse` alone gives no position, and its messages quote the text. */
-function checkJson(text: string, { maxDepth = maxNesting, duplicateKeys = "refuse" }: JsonOptions) {
+function checkJson(
+  text: string,
+  { maxDepth = inputLimits.nesting.most, duplicateKeys = "refuse" }: JsonOptions,
+) {
   const keys: { readonly name: string; readonly start: number; readonly end: number }[] = [];
   /** The keys so far of each open object or array. */
   const open: Set<string>[] = [];

@@ -1,19 +1,18 @@
 /** The one reader of the files that users bring. */
+
 import { closeSync, openSync, readSync } from "node:fs";
 import { getSystemErrorMessage } from "node:util";
 import { decodeText } from "./decode.js";
 import { FileError } from "./file-error.js";
-
-/** The size limit of a file that has no limit of its own. It is enough for an inventory of 3,000 servers. */
-export const maxFileBytes = 1024 ** 2;
+import { inputLimits } from "./limits.js";
 
 /** Reads a file as UTF-8, without its byte order mark. @throws FileError */
-export function readText(path: string, maxBytes = maxFileBytes): string {
+export function readText(path: string, maxBytes: number = inputLimits.file.most): string {
   return decodeText(readBytes(path, maxBytes));
 }
 
 /** Reads a file as it is. It stops at the limit, because a device or a pipe may never end. @throws FileError */
-export function readBytes(path: string, maxBytes = maxFileBytes): Buffer {
+export function readBytes(path: string, maxBytes: number = inputLimits.file.most): Buffer {
   const buffer = Buffer.allocUnsafe(maxBytes + 1);
   let length = 0;
   let file: number | undefined;
@@ -31,7 +30,10 @@ export function readBytes(path: string, maxBytes = maxFileBytes): Buffer {
 }
 
 /** Reads a stream, such as standard input, like {@link readText}. @throws FileError */
-export async function readTextFrom(stream: AsyncIterable<Buffer>, maxBytes = maxFileBytes): Promise<string> {
+export async function readTextFrom(
+  stream: AsyncIterable<Buffer>,
+  maxBytes: number = inputLimits.file.most,
+): Promise<string> {
   const chunks: Buffer[] = [];
   let length = 0;
   for await (const chunk of stream) {

@@ -8,9 +8,6 @@ import { parseJson } from "../files/json.js";
 import { sha256 } from "./formats/sha256.js";
 import type { Unsigned } from "./formats/unsigned.js";
 
-/** The size limit of an exchanged file. A configuration block with 100 organisations has about 1 MiB. */
-export const maxExchangedBytes = 8 * 1024 ** 2;
-
 /** How long a file can be used to admit an organisation. It limits the age of the CAs and CRLs in it. */
 export const validDays = 30;
 

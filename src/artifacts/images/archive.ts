@@ -1,5 +1,6 @@
 import { type FileHandle, open } from "node:fs/promises";
 import { basename } from "node:path";
+import { formatLimit, inputLimits } from "../../files/limits.js";
 import type { ArchiveLayer, TaggedImage } from "../../topology/plan/images/archive-image.js";
 import { imageConfig } from "../../topology/plan/images/image-config.js";
 import { digestOf, imageManifest, mediaTypes } from "../../topology/plan/images/manifest.js";
@@ -17,9 +18,6 @@ export class ArchiveError extends Error {
     this.remedy = remedy;
   }
 }
-
-/** Maximum size of an image configuration. The largest on Docker Hub are below 1 MiB. */
-const maxConfigBytes = 8 * 1024 ** 2;
 
 /** Magic bytes and decompression command of each compression format. */
 const compressions = [
@@ -98,7 +96,10 @@ async function withArchive<T>(path: string, read: (file: FileHandle) => Promise<
 
 async function readImage(file: FileHandle, name: string, { tags, locate }: NamedImage): Promise<TaggedImage> {
   const located = await locate();
-  if (located.config.size > maxConfigBytes) throw new Error("the image's configuration is too large");
+  if (located.config.size > inputLimits.imageConfiguration.most)
+    throw new Error(
+      `the image's configuration is larger than ${formatLimit(inputLimits.imageConfiguration)}`,
+    );
   const text = await readRange(file, located.config.offset, located.config.size);
   const id = digestOf(text);
   if (located.config.digest !== undefined && located.config.digest !== id)

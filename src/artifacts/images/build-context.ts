@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import { lstat, readFile, readlink } from "node:fs/promises";
 import { basename, dirname, join, relative, resolve } from "node:path";
 import { isWithin, listSourceFiles } from "../../config/source-files.js";
+import { formatLimit, inputLimits } from "../../files/limits.js";
 import type { BuildContext } from "../../topology/plan/images/build.js";
 import { groupedBy } from "../../topology/plan/services-on.js";
 
@@ -16,9 +17,6 @@ export interface ContextFile {
 
 /** The name of the Dockerfile in a context. */
 export const dockerfileName = ".consortium.Dockerfile";
-
-/** Maximum size of a context, which is held in memory. The vendored modules of a Go contract take about 30 MiB. */
-const maxContextBytes = 512 * 1024 ** 2;
 
 /**
  * Reads a build context, in a fixed order. Owners, times and permissions other than the executable bit are omitted, so
@@ -38,8 +36,8 @@ export async function readBuildContext(project: string, context: BuildContext): 
     const name = relative(contextRoot(project, context), path);
     const entry = await lstat(path);
     bytes += entry.size;
-    if (bytes > maxContextBytes)
-      throw new Error(`it is larger than ${maxContextBytes / 1024 ** 2} MiB, reached at ${name}`);
+    if (bytes > inputLimits.buildContext.most)
+      throw new Error(`it is larger than ${formatLimit(inputLimits.buildContext)}, reached at ${name}`);
     if (entry.isSymbolicLink())
       files.push({ name, kind: "symlink", content: await readlink(path, "buffer") });
     else

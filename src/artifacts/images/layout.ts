@@ -1,4 +1,5 @@
 import type { FileHandle } from "node:fs/promises";
+import { formatLimit, inputLimits } from "../../files/limits.js";
 import { listTar, readRange } from "./tar.js";
 
 /** A blob in the archive, with its digest if the layout provides it. */
@@ -38,9 +39,6 @@ interface DockerImage {
 /** The OCI index annotation that holds an image's full name. */
 const nameAnnotation = "io.containerd.image.name";
 
-/** Maximum size of an index or manifest. The distribution registry rejects larger ones. */
-const maxJsonBytes = 4 * 1024 ** 2;
-
 /**
  * Lists the images of an archive: from `manifest.json`, which `docker save` writes in both of its layouts, otherwise
  * from `index.json` (OCI layout of other tools).
@@ -63,7 +61,8 @@ export async function listNamedImages(file: FileHandle): Promise<NamedImage[]> {
   };
   const json = async (path: string): Promise<unknown> => {
     const { offset, size } = blobAt(path);
-    if (size > maxJsonBytes) throw new Error(`${path} is too large`);
+    if (size > inputLimits.imageIndex.most)
+      throw new Error(`${path} is larger than ${formatLimit(inputLimits.imageIndex)}`);
     return JSON.parse((await readRange(file, offset, size)).toString());
   };
 

@@ -4,6 +4,7 @@ import { lstat, open, readdir, readlink, stat } from "node:fs/promises";
 import { basename, join, posix } from "node:path";
 import { Readable } from "node:stream";
 import type { Finding } from "../../config/findings.js";
+import { inputLimits } from "../../files/limits.js";
 import {
   entryAt,
   type FoundEntry,
@@ -11,7 +12,6 @@ import {
   validateEntries,
 } from "../../topology/wefe/plan/package/entries.js";
 import { packageFinding } from "../../topology/wefe/plan/package/findings.js";
-import { maxPackageTextBytes } from "../../topology/wefe/plan/package/text.js";
 import type { PackageEntry, PackageFiles } from "../../topology/wefe/plan/package/types.js";
 import { readTarHeaders, type TarHeader } from "../images/tar.js";
 import { type DigestSource, noDigestCache } from "./digest-cache.js";
@@ -184,7 +184,7 @@ function toPackageReading(
       digest: digestOf(found),
       text(path) {
         const part = at(path);
-        if (!part || part.size > maxPackageTextBytes) return undefined;
+        if (!part || part.size > inputLimits.packageText.most) return undefined;
         return readPart(part).toString("utf8");
       },
       content(path) {

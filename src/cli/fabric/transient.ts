@@ -1,10 +1,8 @@
 import { FileError } from "../../files/file-error.js";
 import { jsonMembers } from "../../files/json.js";
+import { inputLimits } from "../../files/limits.js";
 import { readText, readTextFrom } from "../../files/read.js";
 import { UsageError } from "../../operations/errors.js";
-
-/** The size limit of transient data: that of a peer's gRPC messages. */
-export const maxTransientBytes = 100 * 1024 ** 2;
 
 /**
  * Reads transient data from a file, or for `-` from standard input. A chaincode may hash or store the bytes, so numbers
@@ -14,7 +12,9 @@ export const maxTransientBytes = 100 * 1024 ** 2;
 export async function readTransient(file: string): Promise<Record<string, Uint8Array>> {
   try {
     const members = jsonMembers(
-      file === "-" ? await readTextFrom(process.stdin, maxTransientBytes) : readText(file, maxTransientBytes),
+      file === "-"
+        ? await readTextFrom(process.stdin, inputLimits.transientData.most)
+        : readText(file, inputLimits.transientData.most),
     );
     if (!members)
       throw new FileError("it is not a JSON object", 'write one such as {"asset_properties": {"size": 5}}');

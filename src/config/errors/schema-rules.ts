@@ -7,7 +7,7 @@ const holds = {
   file: "the stack file and the files that it refers to must be readable",
   yaml: "the stack file and its inventory must be valid YAML without duplicate keys, which Pulumi and the CLI read alike",
   "too-large":
-    "a file must not exceed 1 MiB, 50,000 values (with aliases expanded) or 32 nesting levels. Settings of 128 KiB or more block only `validate` and updates",
+    "files and networks must be within the [limits](limits.md) of size, nesting and count. The size of the configuration blocks only `validate` and updates",
   "stack-name": "the stack name must be valid for both Pulumi and Docker",
   "stack-file": "the stack file must have a `config:` section with keys in the `consortium` namespace",
   namespace: "every key must have a correctly spelt namespace",

@@ -1,8 +1,11 @@
 /** The project file, as Pulumi finds and reads it (sdk/go/common/workspace: paths.go, loaders.go). */
+
 import { readFileSync, statSync } from "node:fs";
 import { dirname, extname, join, resolve } from "node:path";
 import { parse } from "yaml";
+import { inputLimits } from "../../files/limits.js";
 import { readText } from "../../files/read.js";
+import { exceededYamlLimit } from "../../files/yaml-size.js";
 import { isMap } from "../is-map.js";
 import { type PulumiFile, readPulumiFile } from "./file.js";
 
@@ -72,7 +75,9 @@ export function readProject(directory: string): PulumiProject | undefined {
 /** Pulumi accepts YAML that a stack file must not have, and that must not keep a command from finding the project. */
 function parsedLeniently(file: string): unknown {
   try {
-    return parse(readText(file), { logLevel: "error", merge: true });
+    const text = readText(file);
+    if (exceededYamlLimit(text, inputLimits.values)) return undefined;
+    return parse(text, { logLevel: "error", merge: true, uniqueKeys: false });
   } catch {
     return undefined;
   }

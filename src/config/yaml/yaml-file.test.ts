@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parse } from "yaml";
-import { maxFileBytes } from "../../files/read.js";
+import { inputLimits } from "../../files/limits.js";
 import { readStackFile } from "../stack-file.js";
 import { parseYaml, readYaml } from "./yaml-file.js";
 
@@ -69,7 +69,7 @@ test.each([
 });
 
 test.each([
-  ["too large", " ".repeat(maxFileBytes + 1), "too-large"],
+  ["too large", " ".repeat(inputLimits.file.most + 1), "too-large"],
   ["not UTF-8", Buffer.from([0x61, 0x3a, 0x20, 0xff]), "file"],
 ])("a file that is %s is rejected without parsing", (_, content, rule) => {
   const path = join(directory, "file.yaml");

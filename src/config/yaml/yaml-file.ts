@@ -1,9 +1,11 @@
 import { LineCounter, parseDocument } from "yaml";
 import { FileError, tryFile } from "../../files/file-error.js";
+import { inputLimits } from "../../files/limits.js";
 import { readText } from "../../files/read.js";
 import { lookalikeNear } from "../../files/yaml-lookalikes.js";
+import { exceededYamlLimit } from "../../files/yaml-size.js";
 import { type Finding, fileFinding } from "../findings.js";
-import { badMerges, checkNodes } from "./yaml-nodes.js";
+import { badMerges, checkNodes, tooDeep, tooMany } from "./yaml-nodes.js";
 import { unportableInput } from "./yaml-portable.js";
 import { yamlProblems } from "./yaml-problems.js";
 
@@ -35,6 +37,11 @@ export function parseOnce(text: string, shown: string): YamlContent {
  * messages are not shown, because they quote the source, which may contain a password.
  */
 export function parseYaml(text: string, shown: string): YamlContent {
+  const exceeded = exceededYamlLimit(text, inputLimits.values);
+  if (exceeded) {
+    const { offset: _, ...problem } = exceeded.limit === "nesting" ? tooDeep : tooMany;
+    return { ok: false, findings: [{ path: `${shown}:${exceeded.line}`, severity: "error", ...problem }] };
+  }
   const lines = new LineCounter();
   // Turn off the parser's own check for duplicate keys, because it takes minutes on a large map.
   const document = parseDocument(text, {

@@ -1,14 +1,9 @@
 import { type Document, isAlias, isMap, isScalar, isSeq, type Node, visit } from "yaml";
+import { formatLimit, inputLimits } from "../../files/limits.js";
 import type { Finding } from "../findings.js";
 
 /** A problem in a YAML text, with its start offset. */
 export type YamlProblem = Omit<Finding, "path" | "severity"> & { readonly offset: number };
-
-/** Maximum number of values in a file with aliases expanded. Enough for 3,000 servers. */
-const maxValues = 50_000;
-
-/** Maximum nesting depth. The schema needs 10 levels. */
-const maxDepth = 32;
 
 /** Node count and depth of a YAML subtree, including its root. */
 interface Extent {
@@ -52,8 +47,8 @@ export function checkNodes(contents: Node | null): YamlProblem[] {
   }
 
   const { values, depth } = extentOf(contents);
-  if (values > maxValues) return [tooMany];
-  return depth > maxDepth ? [tooDeep] : problems;
+  if (values > inputLimits.values.most) return [tooMany];
+  return depth > inputLimits.nesting.most ? [tooDeep] : problems;
 }
 
 /** Finds merge keys (`<<`) whose value is not a map or a list of maps. The aliases must be resolvable. */
@@ -131,20 +126,21 @@ function badAlias(alias: Pick<Node, "range">, inside: boolean): YamlProblem {
   };
 }
 
-const tooMany: YamlProblem = {
+/** The problem reported when a text has more values than its limit. */
+export const tooMany: YamlProblem = {
   offset: 0,
   rule: "too-large",
   message: "too many values",
-  found: "more than 50,000",
-  allowed: "50,000 values, with aliases (*) expanded",
+  found: `more than ${formatLimit(inputLimits.values)}`,
+  allowed: `${formatLimit(inputLimits.values)} values, with aliases (*) expanded`,
   remedy: "remove unused settings, or move networks that do not share servers to separate stacks",
 };
 
-/** The problem reported when the nesting depth exceeds `maxDepth`. */
+/** The problem reported when the nesting depth exceeds its limit. */
 export const tooDeep: YamlProblem = {
   offset: 0,
   rule: "too-large",
   message: "maps and lists are nested too deeply",
-  allowed: `${maxDepth} levels; no setting needs more than 10`,
+  allowed: `${inputLimits.nesting.most} levels; no setting needs more than 10`,
   remedy: "use the structure described in configuration.md",
 };

@@ -4,7 +4,8 @@ import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { Option } from "commander";
 import { writePublicFile } from "../../artifacts/exchanged-file.js";
-import { kindOf, maxExchangedBytes, type Sealed } from "../../protocols/exchange.js";
+import { formatLimit, inputLimits } from "../../files/limits.js";
+import { kindOf, type Sealed } from "../../protocols/exchange.js";
 import { UsageError } from "../errors.js";
 import type { Change, Outcome } from "../outcome.js";
 import { requireReplaceable } from "../output-file.js";
@@ -31,9 +32,9 @@ export const sealedText = (file: Sealed<object>): string => `${JSON.stringify(fi
 
 /** Returns the outcome of a command that writes a file for another owner. @param subject e.g. `the bundle of Org1` */
 export function exportOutcome(subject: string, path: string, file: Sealed<object>): Outcome {
-  if (sealedText(file).length > maxExchangedBytes)
+  if (sealedText(file).length > inputLimits.exchangedFile.most)
     throw new UsageError(
-      `${subject} exceeds the ${maxExchangedBytes / 1024 ** 2} MiB that its recipient accepts; nothing was written`,
+      `${subject} exceeds the ${formatLimit(inputLimits.exchangedFile)} that its recipient accepts; nothing was written`,
     );
   requireReplaceable(path, () => kindOf(readFileSync(path, "utf8")) === file.kind);
   const { fingerprint, expires } = file;

@@ -2,6 +2,7 @@
  * Reads kubeconfig files by kubectl's rules. The SDK's loader differs from them: it rejects missing files and repeated
  * names, and ignores `tokenFile` and the proxy variables.
  */
+
 import { readFileSync } from "node:fs";
 import { BlockList, isIP } from "node:net";
 import { homedir } from "node:os";
@@ -9,6 +10,7 @@ import { delimiter, dirname, join, resolve } from "node:path";
 import { KubeConfig } from "@kubernetes/client-node";
 import { parseDocument } from "yaml";
 import { FileError, tryFile } from "../../files/file-error.js";
+import { inputLimits } from "../../files/limits.js";
 import { readText } from "../../files/read.js";
 import { lookalikeNear } from "../../files/yaml-lookalikes.js";
 import { CredentialPlugin, type ExecConfig } from "./credential-plugin.js";
@@ -129,9 +131,6 @@ export function loadContext(name: string): Connection {
   return { config, plugin };
 }
 
-/** A cluster with its certificates takes about 6 KiB. */
-export const maxKubeconfigBytes = 16 * 1024 ** 2;
-
 function readToken(path: string): string {
   const text = tryFile(() => readText(path));
   if (text instanceof FileError) throw new ClusterError(`tokenFile ${path}: ${text.message}. ${text.advice}`);
@@ -140,7 +139,7 @@ function readToken(path: string): string {
 
 /** Returns no file if the path does not exist. */
 function readKubeconfig(path: string): KubeconfigFile[] {
-  const text = tryFile(() => readText(path, maxKubeconfigBytes));
+  const text = tryFile(() => readText(path, inputLimits.kubeconfig.most));
   if (text instanceof FileError) {
     if (text.reason === "missing") return [];
     throw new ClusterError(`${path}: ${text.message}. ${text.advice}`);

@@ -5,8 +5,8 @@ export type Edit = readonly [find: string, put: string];
 export const edits: Readonly<Record<string, readonly Edit[]>> = {
   "src/config/networks.ts": [
     [
-      'import { wefe } from "./wefe/schema.js";\n',
-      'import { wefe } from "./wefe/schema.js";\nimport { toy } from "./toy/schema.js";\nimport { toyTiers } from "./toy/tiers.js";\n',
+      'import { type WefeSettings, wefe } from "./wefe/schema.js";\n',
+      'import { type WefeSettings, wefe } from "./wefe/schema.js";\nimport { toy } from "./toy/schema.js";\nimport { toyTiers } from "./toy/tiers.js";\n',
     ],
     ["  fabric: fabric.optional()", "  toy: toy.optional(),\n  fabric: fabric.optional()"],
     ["[fabricTiers, fiscoTiers]", "[fabricTiers, fiscoTiers, toyTiers]"],

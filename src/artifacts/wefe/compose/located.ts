@@ -8,10 +8,13 @@ import {
   type Node,
   parseDocument,
   type Scalar,
+  visit,
   type YAMLMap,
 } from "yaml";
 import type { Finding } from "../../../config/findings.js";
+import { formatLimit, inputLimits } from "../../../files/limits.js";
 import { lookalikeNear } from "../../../files/yaml-lookalikes.js";
+import { exceededYamlLimit } from "../../../files/yaml-size.js";
 import { keyFinding } from "../../../topology/wefe/plan/package/findings.js";
 import { notUtf8, undecodedLine } from "../../../topology/wefe/plan/package/text.js";
 import type { SourceLocation } from "../../../topology/wefe/plan/package/types.js";
@@ -57,13 +60,13 @@ export interface LocatedFile {
 /** Interpolates variables into a string. Problems are reported at the given location. */
 export type Substitute = (written: VariableSource, at: SourceLocation) => string;
 
-/** Limit on the number of values, to prevent exponential alias expansion. */
-const maxValues = 100_000;
-
 /** Parses a YAML file of the package. Variables are interpolated into values, never keys, before merging. */
 export function locateYaml(file: string, text: string, substitute: Substitute): LocatedFile {
+  const exceeded = exceededYamlLimit(text, inputLimits.composeValues);
+  if (exceeded) return { findings: [tooLarge(exceeded.limit, { file, line: exceeded.line })] };
   const lines = new LineCounter();
-  const document = parseDocument(text, { lineCounter: lines, prettyErrors: false });
+  // The parser's own check for duplicate keys takes minutes on a large map.
+  const document = parseDocument(text, { lineCounter: lines, prettyErrors: false, uniqueKeys: false });
   const lineAt = (offset: number): SourceLocation => ({
     file,
     line: Math.max(1, lines.linePos(offset).line),
@@ -78,9 +81,9 @@ export function locateYaml(file: string, text: string, substitute: Substitute): 
     return {
       findings: document.errors.map((error) =>
         keyFinding("compose-yaml", lineAt(error.pos[0]), "", {
-          message: error.code === "DUPLICATE_KEY" ? "duplicate key" : "not valid YAML",
+          message: "not valid YAML",
           found: yamlProblem(error),
-          remedy: error.code === "DUPLICATE_KEY" ? "keep one of them" : "correct the line",
+          remedy: "correct the line",
         }),
       ),
     };
@@ -90,18 +93,45 @@ export function locateYaml(file: string, text: string, substitute: Substitute): 
   return { value, findings: [] };
 }
 
+function tooLarge(limit: "nesting" | "values", at: SourceLocation): Finding {
+  const { nesting, composeValues } = inputLimits;
+  const problems = {
+    nesting: { message: "maps and lists are nested too deeply", allowed: `${formatLimit(nesting)} levels` },
+    values: {
+      message: "too many values",
+      allowed: `${formatLimit(composeValues)} values, with aliases (*) expanded`,
+    },
+  };
+  return keyFinding("compose-yaml", at, "", {
+    ...problems[limit],
+    remedy: "remove what the services do not use",
+  });
+}
+
+/** Returns the target of each alias. The library would search the whole document for each. */
+function aliasTargets(document: Document): Map<Node, Node | undefined> {
+  const anchored = new Map<string, Node>();
+  const targets = new Map<Node, Node | undefined>();
+  visit(document, {
+    Alias: (_, alias) => void targets.set(alias, anchored.get(alias.source)),
+    Value: (_, node) => void (node.anchor !== undefined && anchored.set(node.anchor, node)),
+  });
+  return targets;
+}
+
 class YamlLocator {
   readonly findings: Finding[] = [];
   /** Nodes currently being read. An alias to one of them is circular. */
   readonly #open = new Set<Node>();
+  readonly #targets: ReadonlyMap<Node, Node | undefined>;
   #values = 0;
+  #isTooLarge = false;
 
-  readonly document: Document;
   readonly lineAt: (offset: number) => SourceLocation;
   readonly substitute: Substitute;
 
   constructor(document: Document, lineAt: (offset: number) => SourceLocation, substitute: Substitute) {
-    this.document = document;
+    this.#targets = aliasTargets(document);
     this.lineAt = lineAt;
     this.substitute = substitute;
   }
@@ -110,13 +140,15 @@ class YamlLocator {
   locate(node: Node, key = ""): Located {
     const at = this.lineAt(node.range?.[0] ?? 0);
     const nothing: Located = { kind: "scalar", value: null, text: "", at };
-    if (++this.#values > maxValues) {
-      if (this.#values === maxValues + 1)
-        this.#refuse(at, "aliases expand to too many values", "inline the values");
+    if (this.#isTooLarge) return nothing;
+    const isTooDeep = this.#open.size >= inputLimits.nesting.most;
+    if (isTooDeep || ++this.#values > inputLimits.composeValues.most) {
+      this.#isTooLarge = true;
+      this.findings.push(tooLarge(isTooDeep ? "nesting" : "values", at));
       return nothing;
     }
     if (isAlias(node)) {
-      const target = node.resolve(this.document);
+      const target = this.#targets.get(node);
       if (target !== undefined && !this.#open.has(target)) return this.locate(target, key);
       // Alias and tag names are not printed, because they may be unquoted passwords.
       this.#refuse(at, "unresolved or circular alias (*)", "quote the string, or inline the value");
@@ -161,12 +193,16 @@ class YamlLocator {
   #entries(map: YAMLMap): Map<string, LocatedEntry> {
     const own = new Map<string, LocatedEntry>();
     const merged = new Map<string, LocatedEntry>();
+    const names = new Set<string | undefined>();
     for (const { key, value } of map.items) {
       const node = key as Node;
       const name = isScalar(node) ? String(node.source ?? node.value) : undefined;
       const at = this.lineAt(node.range?.[0] ?? 0);
       if (undecodedLine(name ?? "") >= 0) this.findings.push(notUtf8(at));
+      const isRepeated = names.has(name);
+      names.add(name);
       if (name === undefined) this.#refuse(at, "the key is not a string", "use a string as the key");
+      else if (isRepeated) this.#refuse(at, "duplicate key", "keep one of them");
       else if (name === "<<")
         // If several maps are merged, the first takes precedence (YAML merge key, 2005).
         for (const [one, entry] of this.#merge(value as Node | null, at))

@@ -116,9 +116,15 @@ services: { board: { <<: [*a, *b], image: own } }`;
       const below = at === 0 ? "x" : `*l${at - 1}`;
       return `x-${at}: &l${at} [${Array.from({ length: 9 }, () => below).join(", ")}]`;
     });
-    expect(readText(levels.join("\n")).findings).toMatchObject([
-      { message: "aliases expand to too many values" },
-    ]);
+    expect(readText(levels.join("\n")).findings).toMatchObject([{ message: "too many values" }]);
+  });
+
+  test.each([
+    { text: `x-a: ${"[".repeat(5000)}`, message: "maps and lists are nested too deeply" },
+    { text: `x-a:\n  ${"- ".repeat(40)}a`, message: "maps and lists are nested too deeply" },
+    { text: `x-a: [${"1,".repeat(100_001)}]`, message: "too many values" },
+  ])("a file past a limit has one error: $message", ({ text, message }) => {
+    expect(readText(text).findings).toMatchObject([{ message }]);
   });
 });
 

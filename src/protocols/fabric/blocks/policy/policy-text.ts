@@ -1,3 +1,4 @@
+import { inputLimits } from "../../../../files/limits.js";
 import { principalsOf, type SignatureGate, type SignatureTree } from "../../../policy.js";
 
 export type { SignatureGate, SignatureTree };
@@ -8,9 +9,6 @@ export type PrincipalRole = (typeof roles)[number];
 
 const knownPrincipal = new RegExp(`^[A-Za-z0-9.-]+\\.(?:${roles.join("|")})$`);
 const token = /\s*(?:([A-Za-z]+)\s*(?=\()|([(),])|['"]([^'"]*)['"]|(\d+))/y;
-
-/** Maximum nesting depth of gates. Deeper policies are unreadable, and peers evaluate them recursively. */
-const maxDepth = 31;
 
 /** An invalid signature policy. */
 export class PolicySyntaxError extends Error {
@@ -84,7 +82,8 @@ function parse(text: string, principal: RegExp): SignatureGate {
   };
 
   const gate = (name: string, depth: number): SignatureGate => {
-    if (depth > maxDepth) fail(`more than ${maxDepth} nested gates`);
+    if (depth > inputLimits.policyNesting.most)
+      fail(`more than ${inputLimits.policyNesting.most} nested gates`);
     const { trees, count } = parts(depth);
     if (name !== "and" && name !== "or" && name !== "outof")
       fail(`unknown gate ${name}; use AND, OR or OutOf`);

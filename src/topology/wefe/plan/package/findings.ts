@@ -1,5 +1,6 @@
 import { isCredential, maskText } from "../../../../config/credential.js";
 import type { Finding, RuleDescription } from "../../../../config/findings.js";
+import { formatLimit, inputLimits } from "../../../../files/limits.js";
 import type { SourceLocation } from "./types.js";
 
 /** Rules for a vendor's package, checked whenever a stack is planned. Only `preview` and `up` check image archives. */
@@ -32,8 +33,7 @@ export const packageRules = [
   {
     id: "package-text",
     severity: "error",
-    holds:
-      "a Compose file, env file, contract or file that the stack modifies must be UTF-8 and at most 4 MiB. Comments may have any encoding, unless the stack modifies the file",
+    holds: `a Compose file, env file, contract or file that the stack modifies must be UTF-8 and at most ${formatLimit(inputLimits.packageText)}. Comments may have any encoding, unless the stack modifies the file`,
     source: "project rule: a value in another encoding would be deployed as other text",
   },
   {

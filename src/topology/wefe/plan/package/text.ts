@@ -2,13 +2,12 @@
  * A vendor's comments may have any encoding, so a file of the package cannot be decoded strictly. Instead, its parser checks
  * each value.
  */
+
 import type { Finding } from "../../../../config/findings.js";
+import { formatLimit, inputLimits } from "../../../../files/limits.js";
 import { entryAt } from "./entries.js";
 import { fileFinding, keyFinding } from "./findings.js";
 import type { PackageFiles, SourceLocation } from "./types.js";
-
-/** The size limit of a file whose content the stack reads. Files that it only uploads have none. */
-export const maxPackageTextBytes = 4 * 1024 ** 2;
 
 /** Returns the text of a file whose values the stack uses, or why it cannot be used. Both are absent if the file is. */
 export function readPackageText(
@@ -16,8 +15,8 @@ export function readPackageText(
   file: string,
 ): { readonly text?: string | undefined; readonly finding?: Finding | undefined } {
   const entry = entryAt(files, file);
-  if (entry?.kind === "file" && entry.size > maxPackageTextBytes) {
-    const message = `is larger than ${maxPackageTextBytes / 1024 ** 2} MiB`;
+  if (entry?.kind === "file" && entry.size > inputLimits.packageText.most) {
+    const message = `is larger than ${formatLimit(inputLimits.packageText)}`;
     return { finding: fileFinding("package-text", file, { message, remedy: "remove what is not needed" }) };
   }
   const text = files.text(file);
