@@ -41,15 +41,12 @@ function update(name: string, state: StateExport, changes: (raw: StackInput) => 
   return { ...(valid ?? expect.unreachable(JSON.stringify(findings))), written: raw, status };
 }
 
-/** Returns the peers and orderers whose containers differ from the deployed ones. */
-function restartedNodes(plan: Plan, state: StateExport): string[] {
+/** Returns the services with these roles whose containers differ from the deployed ones. */
+function restartedNodes(plan: Plan, state: StateExport, roles = ["peer", "orderer"]): string[] {
   const deployed = appliedPlan(statusIn(state))?.services.map(containerSpecV1) ?? [];
   const specs = deployed.map((spec) => JSON.stringify(spec));
   return plan.services
-    .filter(
-      (one) =>
-        ["peer", "orderer"].includes(one.role) && !specs.includes(JSON.stringify(containerSpecV1(one))),
-    )
+    .filter((one) => roles.includes(one.role) && !specs.includes(JSON.stringify(containerSpecV1(one))))
     .map(({ name }) => name);
 }
 
@@ -68,7 +65,7 @@ describe.each(["0.2.0/raft", "0.3.0/raft"])("the new variables in %s", (name) =>
     { repair: "recover quorum", edited: during(state, "recover quorum", "start") },
     { repair: "recover server", edited: forgetServer(state, "s0").state },
   ])("the update of $repair restarts no node for them", ({ edited }) => {
-    expect(restartedNodes(update(name, edited).plan, state)).toEqual([]);
+    expect(restartedNodes(update(name, edited).plan, state, ["peer", "orderer", "chaincode"])).toEqual([]);
   });
 
   test("only an ordinary update turns off the lockout of CouchDB, which restarts its peer", () => {

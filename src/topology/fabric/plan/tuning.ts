@@ -56,17 +56,25 @@ const ordererTuning: Variables = { ORDERER_GENERAL_KEEPALIVE_SERVERMININTERVAL: 
  * @param own the node's entry in the stack file
  */
 export function tuning(
-  { settings, fabric, packages }: FabricContext,
+  context: FabricContext,
   node: { readonly name: string; readonly role: "peer" | "orderer" },
   own: Override["settings"] = {},
 ): Variables {
-  const overrides = overridesOf(settings, node, { path: [], settings: own });
-  const deployed = packages.deployedVariables?.get(node.name);
+  const overrides = overridesOf(context.settings, node, { path: [], settings: own });
+  const defaults = node.role === "peer" ? peerTuning(context.fabric) : ordererTuning;
   return Object.fromEntries(
-    Object.entries(node.role === "peer" ? peerTuning(fabric) : ordererTuning).filter(
-      ([name]) =>
-        (deployed?.includes(name) ?? true) &&
-        overrides.every((one) => one.settings.env?.[name] === undefined),
+    Object.entries(withoutNewVariables(context, node.name, defaults)).filter(([name]) =>
+      overrides.every((one) => one.settings.env?.[name] === undefined),
     ),
   );
+}
+
+/** During a repair, returns only the variables that the deployed service has. Otherwise, returns all. */
+export function withoutNewVariables(
+  { packages }: FabricContext,
+  service: string,
+  variables: Variables,
+): Variables {
+  const deployed = packages.deployedVariables?.get(service);
+  return Object.fromEntries(Object.entries(variables).filter(([name]) => deployed?.includes(name) ?? true));
 }

@@ -7,6 +7,7 @@ import type { Limits, PlannedService } from "../../../plan/model/service.js";
 import { byName, defaultMspId, sortedEntries } from "../../../plan/names.js";
 import type { FabricContext } from "../context.js";
 import { type PeerMember, peersOf } from "../peer.js";
+import { withoutNewVariables } from "../tuning.js";
 import type { PeerOnServer, PlannedChaincode, PlannedChannel } from "../types.js";
 import { chaincodeImage, minimumMemoryMiB, type NamedChaincode, recipeTypeOf } from "./chaincode-build.js";
 import { planCollections } from "./collection-defaults.js";
@@ -205,7 +206,7 @@ export function planChaincodeServices(
             ),
             image: chaincodeImage(chaincode, settings),
             command: [],
-            env: serverEnvironment({ port, packageId, mspId }),
+            env: withoutNewVariables(context, name, serverEnvironment({ port, packageId, mspId })),
             hosts: {},
             volumes: [],
             files: [],
