@@ -1,5 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import { runCheck } from "../../src/program/action.js";
+import type { ServiceOptions } from "../../src/program/deployment-target.js";
 import type { FabricDeployment } from "../../src/program/fabric/deployment.js";
 import { defined } from "../../src/program/outputs.js";
 import { dataGuard, guardedData } from "../../src/program/service/data-guard.js";
@@ -10,12 +11,16 @@ import { issuedIn } from "../../src/topology/fabric/state/pki.js";
 import type { Organization } from "./organization.js";
 
 /**
- * The Fabric CA server of an organisation. It depends on no node:
+ * The Fabric CA server of an organisation. It needs no node:
  *
  * volume → container → started gate → recorded revocations → ready gate
  */
 export class FabricCa extends pulumi.ComponentResource {
-  constructor(organization: Organization, { plan, previous, target, material }: FabricDeployment) {
+  constructor(
+    organization: Organization,
+    { plan, previous, target, material }: FabricDeployment,
+    after: ServiceOptions["after"],
+  ) {
     const { planned, pki } = organization;
     const service = defined(
       plan.services.find(({ name }) => name === planned.fabricCa?.service),
@@ -26,7 +31,7 @@ export class FabricCa extends pulumi.ComponentResource {
     const { network } = target;
     const server = target.server(service.server);
     const guard = dataGuard(`${name}-data-kept`, server, [service], { network, previous });
-    const container = target.service(service, { ...guard, material, parent: this, after: [] });
+    const container = target.service(service, { ...guard, material, parent: this, after });
     const started = serviceReady(
       { ...service, ready: ready.filter(({ kind }) => kind === "http") },
       server,

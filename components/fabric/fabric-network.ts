@@ -155,7 +155,6 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
       mode: target.mode,
     };
 
-    for (const one of signers) if (one.planned.fabricCa) new FabricCa(one, deployment);
     const orderers = this.#orderers(deployment, rotation);
     const ordering = this.#orderingService(orderers, target);
     const rollout = peerRollout(this.#of(organizations), deployment, this.#databases);
@@ -186,6 +185,9 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
     deployment.records.keepOthers(verified);
     const configured = [ordered.healthGate, ...verified];
     const updated = [...configured, ...ordererEndpoints(deployment, { parent: this, after: configured })];
+    // An update ends at its first failure, so a CA that cannot start would prevent every renewal of the nodes.
+    const beforeCas = target.mode.isRenewal ? updated : [];
+    for (const one of signers) if (one.planned.fabricCa) new FabricCa(one, deployment, beforeCas);
     const genesisHashes = new Map(channels.map(({ name, genesisHash }) => [name, genesisHash]));
     proposeKey(rotation, { parent: this, dependsOn: updated });
     this.#recordFormerChannels();

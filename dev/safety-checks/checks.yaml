@@ -136,8 +136,8 @@ src/operations/power/hibernation.ts:
     test: test/operations/hibernation.test.ts
     title: a ledger is lower
 
-src/operations/patch/leave.ts:
-  - call: if (await isJobRunning
+src/operations/patch/interrupted.ts:
+  - call: requireCommandEnded(
     test: test/operations/patch.test.ts
     title: only when the command has ended
 
@@ -1446,6 +1446,9 @@ src/cli/commands/sdk.ts:
     title: another key .* empty
 
 src/operations/maintain/renewal.ts:
+  - call: requireCommandEnded(
+    test: test/operations/maintain.test.ts
+    title: is refused if the command of a killed patch is running
   - call: unreachableServers(
     instead: '[]'
     test: test/operations/maintain.test.ts

@@ -122,7 +122,9 @@ export async function planOperation<Args, Facts>(
   };
   const fail = (error: unknown): Outcome => {
     const next = error instanceof StateLockedError ? cliCommand(stackRef, "recover update") : progress.next;
-    const alternative = error instanceof StateLockedError ? undefined : lastResort;
+    // Another command is no reason to give up.
+    const isBusy = error instanceof StateLockedError || error instanceof LeaseError;
+    const alternative = isBusy ? undefined : lastResort;
     const failed = messageOf(error);
     return {
       report: report({ failed, next: [next, alternative].filter((one) => one !== undefined) }),

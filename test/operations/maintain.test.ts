@@ -7,6 +7,7 @@ import { loadStack, readStackFile } from "../../src/config/load.js";
 import * as projectFiles from "../../src/operations/backup/project-files.js";
 import * as labelled from "../../src/operations/inspect/labelled.js";
 import { maintainFindings, mergeRecords } from "../../src/operations/maintain/record.js";
+import * as jobs from "../../src/operations/patch/job.js";
 import { packageVersion } from "../../src/runtime/checkout.js";
 import { ConnectionPool } from "../../src/runtime/connection-pool.js";
 import { pidScope } from "../../src/runtime/process-id.js";
@@ -119,6 +120,14 @@ describe("a renewal", () => {
       ({ resources }) => resources.push(storedJournal("migrate", "copy")),
     ],
     [
+      "the command of a killed patch is running",
+      "p1: the command of the unfinished patch is still running",
+      ({ resources }) => {
+        resources.push(storedJournal("patch", "patch", { facts: { current: { server: "p1" } } }));
+        vi.spyOn(jobs, "isJobRunning").mockResolvedValue(true);
+      },
+    ],
+    [
       "a revocation is not applied",
       "no update has applied the revocation of User1@org1.example.com",
       (stack) => {
@@ -161,13 +170,6 @@ describe("a renewal", () => {
     stack.resources.push(storedJournal("renewal", "update", { facts: "d1", update }));
     expect(await maintain(stack)).toMatchObject({ status: 0, renewal: "done" });
     expect(stack.effects.matching(/^(pulumi|up)/)).toEqual(["pulumi cancel", "pulumi refresh", "up"]);
-  });
-
-  test("continues with the other services if one fails", async () => {
-    const stack = deploy(new FakeStack());
-    makeDue(stack);
-    await maintain(stack);
-    expect(stack.updateArgs).toContain("--continue-on-error");
   });
 
   test("is not delayed by a client CA that fails", async () => {

@@ -244,13 +244,22 @@ describe("patch", { timeout: 120_000 }, () => {
     ]);
   });
 
-  test("holds the volumes of a service that was already stopped", async () => {
+  test("holds the volumes of a service that was already stopped, and names its deleted container", async () => {
     const { stack } = patchable();
-    stack.nodes.get("peer0").status = "exited";
-    await stack.expectSuccess("network patch p1 --run cleanup.sh");
+    const peer = Object.assign(stack.nodes.get("peer0"), { status: "exited" });
+    stack.effects.before("command on p1", () => Object.assign(peer, { status: "absent" }));
+    await stack.expectFailure("network patch p1 --run cleanup.sh", "p1 has lost the containers of peer0");
     expect(vi.mocked(prune.holdVolumes).mock.lastCall?.[1]).toMatchObject([
       { name: "peer0.org1.example.com" },
     ]);
+    expect(stack.effects.matching(/^release/)).toEqual([]);
+  });
+
+  test("that waits for another operator is not to be given up", async () => {
+    const { stack } = patchable();
+    stack.isLeased = true;
+    const { output } = await stack.run("network patch --reboot");
+    expect([output.includes("ann@laptop"), output.includes("--abandon")]).toEqual([true, false]);
   });
 
   test.each(["network patch --abandon", "network patch o2 --reboot"])(

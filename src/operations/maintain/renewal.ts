@@ -18,6 +18,7 @@ import { networkTypes } from "../../topology/networks.js";
 import { appliedPlan } from "../../topology/plan/model/plan.js";
 import { hasExporter } from "../../topology/plan/monitoring/roles.js";
 import { cliCommand, type OperationRequest, operation, type Refusal } from "../operation.js";
+import { requireCommandEnded } from "../patch/interrupted.js";
 import { unreachableServers } from "../recovery/prerequisites.js";
 import { runUpdate } from "../recovery/update.js";
 import { readCurrentState } from "../stack/current-state.js";
@@ -44,9 +45,11 @@ export function isRenewalDue(status: Status, unavailable: readonly string[]): bo
 /** Its journal entry has the digest of the deployment, which shows that whatever is undone belongs to the renewal. */
 export const renewalOperation = operation("renewal", {
   async observe(
-    { stackRef, observed, context, earlier }: OperationRequest<string | undefined>,
+    { stackRef, observed, context, journal, earlier }: OperationRequest<string | undefined>,
     { unavailable }: { readonly unavailable: readonly string[] },
   ) {
+    // The update would start the nodes of that server, and rely on them while it restarts the others.
+    await requireCommandEnded({ journal, context });
     const [state, unreachable] = await Promise.all([
       readCurrentState(observed, context.plan),
       unreachableServers(context.plan, []),
@@ -106,8 +109,8 @@ export const renewalOperation = operation("renewal", {
           name: "update",
           update: async () => ({ scope: "renewal" }),
           async run(signal) {
-            // A broken service, such as a Fabric CA, must not end the update of the nodes that do not depend on it.
-            update = runUpdate(stackRef, signal, "--continue-on-error");
+            // With --continue-on-error, Pulumi 3.280 never ends after a quorum check has refused a deletion.
+            update = runUpdate(stackRef, signal);
             await Promise.allSettled([update]);
           },
         },

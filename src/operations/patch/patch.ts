@@ -27,8 +27,8 @@ import { exportState } from "../stack/state.js";
 import { table } from "../text/table.js";
 import { requirePruneFilter, unheldVolumes } from "./docker-prune.js";
 import { observeImpact } from "./impact.js";
+import { leaveServer, type Position } from "./interrupted.js";
 import { type Job, jobObstacles } from "./job.js";
-import { leaveServer } from "./leave.js";
 import { type Turn, withoutMonitoring, workOf } from "./turn.js";
 
 export interface PatchArgs {
@@ -40,13 +40,11 @@ export interface PatchArgs {
 }
 
 /** What the journal remembers. */
-interface Progress extends Pick<PatchArgs, "run" | "reboot"> {
+interface Progress extends Pick<PatchArgs, "run" | "reboot">, Position {
   /** The ID of the jobs, which stays the same when the patch is resumed. */
   readonly id: string;
   /** The servers whose jobs have succeeded. */
   readonly patched: readonly string[];
-  /** The server whose turn it is, and the services that ran there before. */
-  readonly current?: { readonly server: string; readonly services: readonly string[] };
 }
 
 /** Takes the servers in turn: stops their services, runs a command or reboots, and starts the services again. */
@@ -100,9 +98,9 @@ const patchServers = operation("patch", {
 });
 
 const abandonPatch = operation("patch", {
-  async observe({ earlier, context }: OperationRequest<Progress>) {
+  async observe({ earlier, journal, context }: OperationRequest<Progress>) {
     const entry = requireUnfinished(earlier);
-    return { entry, phases: await leaveServer(entry.facts.current?.server, context) };
+    return { entry, phases: await leaveServer({ journal, context }) };
   },
   procedure: ({ entry, phases }, { stackRef }) => ({ ...abandonment("patch", entry, stackRef), phases }),
 });
@@ -113,7 +111,7 @@ export const patchOperation: Operation<PatchArgs & { readonly abandon?: true }, 
 };
 
 async function observe(
-  { stackRef, observed, context, earlier }: OperationRequest<Progress>,
+  { stackRef, observed, context, journal, earlier }: OperationRequest<Progress>,
   args: PatchArgs,
 ) {
   const plan = requireServerTarget(
@@ -127,7 +125,7 @@ async function observe(
   const isFinished = (name: string) => progress.patched.includes(name) && name !== interrupted?.server;
   const servers = selected.filter(({ name }) => !isFinished(name));
   const isResumed = selected.some(({ name }) => name === interrupted?.server);
-  const leaving = isResumed ? [] : await leaveServer(interrupted?.server, context);
+  const leaving = isResumed ? [] : await leaveServer({ journal, context });
   const own = plan.services.filter(({ server }) => servers.some(({ name }) => name === server));
   const { running, absent, problems } = await observeContainers(own, context);
   if (problems.size > 0) {

@@ -78,7 +78,7 @@ export function workOf(
   async function start(): Promise<void> {
     await silences?.addServer(server.name);
     const absent = await pollUntil(new Deadline(dockerSeconds), `Docker on ${server.name}`, async () => {
-      const { problems, absent: done } = await observeContainers(services, context);
+      const { problems, absent: done } = await observeContainers(present, context);
       return problems.size === 0 ? { done } : failedAttempt(problems.get(server.name));
     });
     // Nothing else uses the volumes of a deleted container.

@@ -82,8 +82,6 @@ export class FakeStack {
   pendingUpdates = 0;
   /** The mode of the latest update. */
   mode: UpdateMode | undefined;
-  /** The arguments of the latest update. */
-  updateArgs: readonly string[] = [];
   /** The risks that the latest update has accepted. */
   accepted: readonly string[] = [];
   /** Makes `pulumi cancel` fail with this text. */
@@ -241,7 +239,6 @@ export class FakeStack {
     const mode = readMode(status, acceptedIn("dev", acceptance));
     refuseUnfinishedOperation(status, mode);
     this.mode = mode.runner;
-    this.updateArgs = args;
     this.accepted = mode.accepted;
     const isForVolumes = this.mode?.scope === "volumes";
     expect(args.includes("--target")).toBe(isForVolumes);
