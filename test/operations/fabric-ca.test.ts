@@ -105,7 +105,7 @@ test("a revocation reaches each channel once, and then the state", async () => {
   ]);
   expect(["trade", "audit"].map(serialsIn)).toEqual([serials, serials]);
   expect(recorded()).toMatchObject([{ organization: "Org1", identity: "ann", serials, endsIdentity: true }]);
-  await stack.expectSuccess("certs publish");
+  expect(await stack.expectSuccess("certs publish")).toContain("check the earlier revocations");
   expect(stack.effects.all).toEqual([]);
 });
 

@@ -71,7 +71,7 @@ export const publishOperation = operation("certs publish", {
       ...common,
       report,
       intent: [
-        `stack ${stackRef.stack}: publish ${pending ? `the revocation of ${pending}, which is permanent` : "the revocations that a channel or a CA has lost"}`,
+        `stack ${stackRef.stack}: ${pending ? `publish the revocation of ${pending}, which is permanent` : "check the earlier revocations, and repeat any that are missing"}`,
         ...found.cas.flatMap(({ added }) => added.map(revocationText)),
       ],
       readsSecrets: true,
