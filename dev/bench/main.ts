@@ -26,6 +26,7 @@ import {
 import { floor } from "./floor.js";
 import { benchGossip } from "./gossip.js";
 import { benchLedger } from "./ledger.js";
+import { benchGrowth, benchLimits } from "./limits/report.js";
 import { lineOf, measure } from "./measure.js";
 import { benchMonitoring } from "./monitoring.js";
 import type { ContenderOperations } from "./operation.js";
@@ -300,6 +301,19 @@ program
   .action(({ only, baseline }: { only: Dimension[]; baseline?: string }) =>
     record("sizes", "Large networks, one dimension at a time", () => benchSizes(only, baseline)),
   );
+
+program
+  .command("growth")
+  .description("measure validate and plan at the usual size and at ten times that, in each dimension")
+  .option("--runs <number>", "number of runs", parseRuns, 3)
+  .action(({ runs }: { runs: number }) =>
+    record("growth", "The growth of validate and plan", () => benchGrowth(runs)),
+  );
+
+program
+  .command("limits")
+  .description("measure validate and plan near the limits, and the refusal of input past each limit")
+  .action(() => record("limits", "Limits", benchLimits));
 
 program
   .command("throughput")
