@@ -19,8 +19,14 @@ export interface Caps {
   readonly heapMiB: number;
 }
 
-const reportUsage = `import { writeFileSync } from "node:fs";
-process.on("exit", () => writeFileSync(new URL("usage.json", import.meta.url), JSON.stringify(process.resourceUsage())));`;
+/** The `maxRSS` of `resourceUsage` would include the memory of the process that has started the command. */
+const reportUsage = `import { readFileSync, writeFileSync } from "node:fs";
+process.on("exit", () => {
+  const { user, system } = process.cpuUsage();
+  const [, peakKiB] = /VmHWM:\\s*(\\d+)/.exec(readFileSync("/proc/self/status", "utf8"));
+  const usage = { cpuSeconds: (user + system) / 1e6, peakMiB: peakKiB / 1024 };
+  writeFileSync(new URL("usage.json", import.meta.url), JSON.stringify(usage));
+});`;
 
 /** Creates an empty project directory with the stub. */
 export async function createFolder(name: string): Promise<string> {
@@ -38,7 +44,7 @@ export function writeState(folder: string, state: StateExport): Promise<void> {
   return writeFile(join(folder, "state.json"), JSON.stringify(state));
 }
 
-/** Runs the CLI for the stack `bench`. The figures are NaN if a cap has ended it. */
+/** Runs the CLI for the stack `bench`. If a cap ends it, its exit status says so, and its figures are missing. */
 export async function measureCommand(
   folder: string,
   args: readonly string[],
@@ -55,13 +61,5 @@ export async function measureCommand(
       timeoutSeconds: 20 * cpuSeconds,
     },
   );
-  const { userCPUTime, systemCPUTime, maxRSS }: NodeJS.ResourceUsage = JSON.parse(
-    await readFile(usageFile, "utf8"),
-  );
-  return {
-    cpuSeconds: (userCPUTime + systemCPUTime) / 1e6,
-    peakMiB: maxRSS / 1024,
-    code,
-    output: stdout + stderr,
-  };
+  return { ...JSON.parse(await readFile(usageFile, "utf8")), code, output: stdout + stderr };
 }
