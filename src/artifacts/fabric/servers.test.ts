@@ -122,6 +122,13 @@ test.each<[rule: string, found: string, remedy: string, files: Files, corrected:
     { ...node(""), ...lock({ "fabric-shim": "2.5.3" }) },
     lock({ "fabric-shim": "2.5.4" }),
   ],
+  [
+    "warning chaincode-message-size",
+    "fabric-shim 2.2.2",
+    "npm add fabric-shim@2.5.8 fabric-contract-api@2.5.8 class-transformer@0.4.0 --save-exact",
+    { ...withApi, ...lock({ "fabric-shim": "2.2.2", "class-transformer": "0.3.1" }) },
+    lock({ "fabric-shim": "2.5.8", "class-transformer": "0.4.0" }),
+  ],
   ["warning chaincode-dependencies", "cc", "npm install --package-lock-only", minimal.node, lock({})],
   [
     "warning chaincode-dependencies",

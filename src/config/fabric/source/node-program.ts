@@ -52,16 +52,26 @@ const lockedVersions = ({ lock }: NodeProgram, name: string) =>
 const sizeLimit = "so a call fails if its arguments exceed 2 MiB, or if it reads more than 4 MiB at once";
 const unlimited = '"grpc.max_receive_message_length": -1';
 
+/** Returns the command that upgrades the shim. Without a pin, npm would also install the broken class-transformer 0.4.1. */
+function shimUpgrade(program: NodeProgram): string {
+  const tool = toolOf(program);
+  const shim = `${tool} add fabric-shim@2.5.8`;
+  if (!program.dependencies["fabric-contract-api"]) return shim;
+  const both = `${shim} fabric-contract-api@2.5.8`;
+  const canPin = tool === "npm" && !program.dependencies["class-transformer"];
+  return canPin ? `${both} class-transformer@0.4.0 --save-exact` : both;
+}
+
 /** fabric-shim has lib/server.js since 2.2.0, and passes options to its gRPC server since 2.5.4. @throws SourceError */
 function shimFindings(tree: SourceTree, program: NodeProgram): SourceFinding[] {
-  const { "fabric-shim": range, "fabric-contract-api": api } = program.dependencies;
+  const range = program.dependencies["fabric-shim"];
   const locked = lockedVersions(program, "fabric-shim");
   const before = (version: string) => {
     const isOld = (one: string) => validRange(one) !== null && !intersects(one, `>=${version}`);
     if (locked.length > 0 && locked.every(isOld)) return `fabric-shim ${locked[0]}`;
     return range !== undefined && isOld(range) ? `fabric-shim ${range}` : undefined;
   };
-  const remedy = `in ${tree.show(program.directory)}, run: ${toolOf(program)} add fabric-shim@2.5.8${api ? " fabric-contract-api@2.5.8" : ""}`;
+  const remedy = `in ${tree.show(program.directory)}, run: ${shimUpgrade(program)}`;
   const unusable = range === undefined ? "no fabric-shim in dependencies" : before("2.2.0");
   if (unusable)
     throw new SourceError({
