@@ -48,7 +48,8 @@ function readCaFile(
     message: "the file contains no valid PEM certificate",
     found: file,
     allowed: `a PEM file with the certificate of the CA that signed the ${holder}'s certificate`,
-    remedy: "name the CA's certificate, and check that the file is complete",
+    remedy:
+      "name the CA's certificate, and check that the file is complete. Convert a PKCS #7 file with openssl pkcs7 -print_certs -in OLD -out NEW",
   };
   const tooLarge = {
     message: `the file has more than ${formatLimit(inputLimits.caCertificates)} of certificates`,
@@ -60,7 +61,8 @@ function readCaFile(
 function certificatesIn(text: string): string {
   const blocks = text.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? [];
   try {
-    return blocks.map((block) => new X509Certificate(block).toString()).join("");
+    // OpenSSL does not take CR alone for the end of a line.
+    return blocks.map((block) => new X509Certificate(block.replace(/\r\n?/g, "\n")).toString()).join("");
   } catch {
     return "";
   }

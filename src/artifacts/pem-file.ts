@@ -5,5 +5,8 @@ import { readText } from "../files/read.js";
 export function readPemFile(path: string, type: "x509" | "crl" | "req"): string | FileError {
   const text = tryFile(() => readText(path));
   if (!(text instanceof FileError) || text.reason !== "encoding") return text;
-  return new FileError(text.message, `${text.remedy}. Convert a DER file with openssl ${type} -inform DER`);
+  return new FileError(
+    text.message,
+    `${text.remedy}. Convert a DER file with openssl ${type} -inform DER -in OLD -out NEW`,
+  );
 }

@@ -36,6 +36,33 @@ describe.each(fileKinds)("a $kind", (kind) => {
   ])("in UTF-16 %s is refused", (_, content) => expectRefusal(kind, content, /UTF-8/));
 });
 
+const needLineFeeds = named(
+  "stack file",
+  "project file",
+  "inventory",
+  "image lock",
+  "kubeconfig",
+  "vendor's Compose file",
+  "vendor's env file",
+);
+
+describe("with CR alone at the end of each line", () => {
+  const saved = (text: string) => text.replaceAll("\n", "\r");
+
+  test.each(needLineFeeds)("a $kind is refused with the cause, also after a comment", async (kind) => {
+    for (const text of [kind.clean, `# note\n${kind.clean}`])
+      await expectRefusal(kind, saved(text), /:1\b[\s\S]*carriage return \(CR\) alone/);
+  });
+
+  test.each(fileKinds.filter((kind) => !needLineFeeds.includes(kind)))(
+    "a $kind is read like a clean one",
+    async (kind) => {
+      const comment = /\.(json|sol)$/.test(kind.file) ? "" : "# note\n";
+      expect(await readSaved(kind, saved(comment + kind.clean))).toEqual(await readSaved(kind, kind.clean));
+    },
+  );
+});
+
 // A chaincode's source is only searched, and its build gets the bytes.
 const withValues = fileKinds.filter(({ clean, file }) => /[üö]/.test(clean) && file !== "cc/package.json");
 

@@ -1,6 +1,7 @@
 import { LineCounter, parseDocument } from "yaml";
 import { FileError, tryFile } from "../../files/file-error.js";
 import { inputLimits } from "../../files/limits.js";
+import { loneCarriageReturn } from "../../files/line-endings.js";
 import { readText } from "../../files/read.js";
 import { lookalikeNear } from "../../files/yaml-lookalikes.js";
 import { exceededYamlLimit } from "../../files/yaml-size.js";
@@ -37,6 +38,14 @@ export function parseOnce(text: string, shown: string): YamlContent {
  * messages are not shown, because they quote the source, which may contain a password.
  */
 export function parseYaml(text: string, shown: string): YamlContent {
+  const ending = loneCarriageReturn(text);
+  if (ending) {
+    const { line, ...problem } = ending;
+    return {
+      ok: false,
+      findings: [{ path: `${shown}:${line}`, rule: "yaml", severity: "error", ...problem }],
+    };
+  }
   const exceeded = exceededYamlLimit(text, inputLimits.values);
   if (exceeded) {
     const { offset: _, ...problem } = exceeded.limit === "nesting" ? tooDeep : tooMany;

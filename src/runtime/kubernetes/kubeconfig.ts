@@ -11,6 +11,7 @@ import { KubeConfig } from "@kubernetes/client-node";
 import { parseDocument } from "yaml";
 import { FileError, tryFile } from "../../files/file-error.js";
 import { inputLimits } from "../../files/limits.js";
+import { loneCarriageReturn } from "../../files/line-endings.js";
 import { readText } from "../../files/read.js";
 import { lookalikeNear } from "../../files/yaml-lookalikes.js";
 import { CredentialPlugin, type ExecConfig } from "./credential-plugin.js";
@@ -144,6 +145,8 @@ function readKubeconfig(path: string): KubeconfigFile[] {
     if (text.reason === "missing") return [];
     throw new ClusterError(`${path}: ${text.message}. ${text.advice}`);
   }
+  const ending = loneCarriageReturn(text);
+  if (ending) throw new ClusterError(`${path}:${ending.line}: ${ending.message}; ${ending.remedy}`);
   const document = parseDocument(text, { merge: true, uniqueKeys: false, logLevel: "silent" });
   const [error] = document.errors;
   // The message is not shown, because it quotes the file, which contains credentials.

@@ -1,7 +1,7 @@
 import { posix } from "node:path";
 import type { Finding } from "../../../config/findings.js";
 import { keyFinding } from "../../../topology/wefe/plan/package/findings.js";
-import { notUtf8, readPackageText } from "../../../topology/wefe/plan/package/text.js";
+import { notUtf8, readPackageLines } from "../../../topology/wefe/plan/package/text.js";
 import type { PackageFiles, SourceLocation } from "../../../topology/wefe/plan/package/types.js";
 import type { Cursor } from "./cursor.js";
 import { type EnvFormat, parseEnvFile } from "./env-file.js";
@@ -84,7 +84,7 @@ export function readVariables(
   lookup: Lookup,
   format: EnvFormat = "compose",
 ): { values: Readonly<Record<string, string>>; findings: Finding[] } | undefined {
-  const { text, finding } = readPackageText(files, file);
+  const { text, finding } = readPackageLines(files, file);
   if (text === undefined) return finding && { values: {}, findings: [finding] };
   const { values, problems } = parseEnvFile(text, lookup, format);
   const findings = problems.map((one) =>

@@ -8,7 +8,7 @@ import {
   withoutSlash,
 } from "../../../topology/wefe/plan/package/entries.js";
 import { fileFinding, keyFinding } from "../../../topology/wefe/plan/package/findings.js";
-import { readPackageText } from "../../../topology/wefe/plan/package/text.js";
+import { readPackageLines } from "../../../topology/wefe/plan/package/text.js";
 import type {
   PackageFiles,
   SourceLocation,
@@ -169,7 +169,7 @@ class PackageReader {
 
   #locate(file: string): Located | undefined {
     if (this.#located.has(file)) return this.#located.get(file);
-    const { text, finding } = readPackageText(this.#files, file);
+    const { text, finding } = readPackageLines(this.#files, file);
     if (finding) this.#findings.push(finding);
     const folder = folderOf(file);
     const { value, findings } = locateYaml(file, text ?? "", (written, at) => {

@@ -23,7 +23,7 @@ export interface Checksums {
 export function parseChecksums(text: string): Checksums {
   const lines: ChecksumLine[] = [];
   const unreadable: number[] = [];
-  for (const [at, written] of text.split("\n").entries()) {
+  for (const [at, written] of text.split(/\r\n?|\n/).entries()) {
     const one = written.trimEnd();
     if (one === "" || one.startsWith("#")) continue;
     const [, escaped, sha256, path] = /^(\\?)([0-9a-fA-F]{64}) [ *](.+)$/.exec(one) ?? [];

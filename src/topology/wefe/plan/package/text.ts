@@ -5,6 +5,7 @@
 
 import type { Finding } from "../../../../config/findings.js";
 import { formatLimit, inputLimits } from "../../../../files/limits.js";
+import { loneCarriageReturn } from "../../../../files/line-endings.js";
 import { entryAt } from "./entries.js";
 import { fileFinding, keyFinding } from "./findings.js";
 import type { PackageFiles, SourceLocation } from "./types.js";
@@ -22,6 +23,19 @@ export function readPackageText(
   const text = files.text(file);
   // In UTF-16, the syntax is unreadable too.
   return text?.includes("\0") ? { finding: notUtf8({ file, line: 1 }) } : { text };
+}
+
+/** Like {@link readPackageText}, for a Compose file or an env file, whose lines must end with LF or CRLF. */
+export function readPackageLines(
+  files: Pick<PackageFiles, "entries" | "text">,
+  file: string,
+): ReturnType<typeof readPackageText> {
+  const read = readPackageText(files, file);
+  const ending = loneCarriageReturn(read.text ?? "");
+  if (!ending) return read;
+  const { line, message, remedy } = ending;
+  const problem = { message, remedy: `${remedy}, and update the package's checksum` };
+  return { finding: keyFinding("package-text", { file, line }, "", problem) };
 }
 
 /** Returns the 0-based first line of a text that had bytes other than UTF-8, or -1. */
