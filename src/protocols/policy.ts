@@ -24,7 +24,10 @@ export interface Signer {
 export function isSatisfied(tree: SignatureTree, signers: readonly Signer[]): boolean {
   const holders = new Map<string, number[]>();
   for (const [index, { principals }] of signers.entries())
-    for (const principal of principals) holders.getOrInsert(principal, []).push(index);
+    for (const principal of principals) {
+      if (!holders.has(principal)) holders.set(principal, []);
+      holders.get(principal)?.push(index);
+    }
   const used: number[] = [];
   const isUsed = new Set<number>();
   const releaseAfter = (count: number) => {

@@ -11,11 +11,15 @@ export function indexBy<Item>(keysOf: (item: Item) => string | readonly string[]
   const indexOf = (items: readonly Item[]) => {
     const index = new Map<string, Item[]>();
     for (const item of items)
-      for (const key of new Set([keysOf(item)].flat())) index.getOrInsert(key, []).push(item);
+      for (const key of new Set([keysOf(item)].flat())) {
+        if (!index.has(key)) index.set(key, []);
+        index.get(key)?.push(item);
+      }
+    indexes.set(items, index);
     return index;
   };
   return <One extends Item>(items: readonly One[], key: string): readonly One[] =>
-    (indexes.getOrInsertComputed(items, indexOf).get(key) ?? []) as One[];
+    ((indexes.get(items) ?? indexOf(items)).get(key) ?? []) as One[];
 }
 
 /** Returns the services on a server, in plan order. */

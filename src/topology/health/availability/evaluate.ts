@@ -280,7 +280,7 @@ export function indispensableServices(channel: Channel): Map<string, string> {
     };
     const needed = isMetBy(nodes) ? neededAmong(0, nodes.length) : [];
     for (const service of needed.flatMap(({ services }) => services))
-      found.getOrInsert(service, requirement.title);
+      if (!found.has(service)) found.set(service, requirement.title);
   }
   return found;
 }
