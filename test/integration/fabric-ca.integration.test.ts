@@ -270,8 +270,22 @@ describe.each([
     await container.stop();
     await container.start();
     await container.enroll(dan);
-    expect(readdirSync(container.volume).sort()).toEqual([".consortium-open", "fabric-ca-server.db"]);
+    expect(readdirSync(container.volume).sort()).toEqual([
+      ".consortium-open",
+      expect.stringMatching(/^\w{16}\.db$/),
+    ]);
     for (const { password } of [registrar, stackLogin(ca.key)]) expect(container.log).not.toContain(password);
+  });
+
+  test("a CA with a new key knows no user of the earlier one, whose volume it has", async () => {
+    const ann = await (await deploy(programs)).register("ann");
+    await container.stop();
+    const { certificate, key } = clientCa();
+    writeFileSync(join(container.root, "etc/hyperledger/fabric-ca/ca.crt"), certificate);
+    writeFileSync(join(container.root, "etc/hyperledger/fabric-ca/ca.key"), key);
+    await container.start();
+    await container.enroll(registrar);
+    await expect(container.enroll(ann)).rejects.toThrow("Authentication failure");
   });
 });
 

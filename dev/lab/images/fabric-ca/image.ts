@@ -1,12 +1,12 @@
 import { join } from "node:path";
 import { checkoutPath } from "../../../../src/runtime/checkout.js";
-import { baseEntries } from "../base.js";
 import { debianParts } from "../debian.js";
+import { fabricBase } from "../fabric.js";
 import { type LabImage, originLabels, searchPath } from "../image.js";
 import { fileEntry } from "../layer.js";
 
 /**
- * Fabric CA's server with BusyBox. Like the published image, it runs as root, and has no entrypoint and no volume.
+ * Fabric CA's server with dash and BusyBox. Like the published image, it runs as root, and has no entrypoint and no volume.
  * @param programs a directory with `fabric-ca-server`
  */
 export function fabricCaImage(programs: string): LabImage {
@@ -24,7 +24,7 @@ export function fabricCaImage(programs: string): LabImage {
           labels: originLabels("fabric-ca", "1.5", "the given program, Debian's C library"),
         },
         layers: [
-          await baseEntries(),
+          await fabricBase(),
           (await debianParts(["libc6"], onLine)).entries,
           [await fileEntry("/usr/local/bin/fabric-ca-server", server)],
         ],

@@ -22,9 +22,13 @@ const requestPath = `${home}/open`;
 /**
  * A database that is new or restored may lack revocations. Until the stack has repeated them and run {@link openCommand},
  * the server listens only on loopback.
+ *
+ * Each key has a database of its own. A CA that replaces a compromised one must not accept that one's passwords.
  */
 const startScript = (loopback: string) => `set -e; rm -rf ${home}; mkdir -m 700 ${home}
-cat ${directory}/config.yaml ${directory}/registry.yaml >${home}/fabric-ca-server-config.yaml
+database=${fabricCaVolume.path}/$(sha256sum <${directory}/ca.key | cut -c 1-16).db
+echo "db: { type: sqlite3, datasource: $database }" |
+  cat ${directory}/config.yaml ${directory}/registry.yaml - >${home}/fabric-ca-server-config.yaml
 if [ ! -e ${openPath} ]; then
   fabric-ca-server start --address ${loopback} &
   pid=$!
@@ -64,7 +68,6 @@ address: ${placement.listenAddress(server)}
 port: ${port}
 tls: { enabled: true, certfile: ${directory}/tls.crt, keyfile: ${directory}/tls.key }
 ca: { name: ${name}, certfile: ${directory}/ca.crt, keyfile: ${directory}/ca.key }
-db: { type: sqlite3, datasource: ${fabricCaVolume.path}/fabric-ca-server.db }
 signing: { default: { usage: [digital signature], expiry: ${Math.round(durationHours * 60)}m } }
 operations: { listenAddress: "${placement.probedAddress}:${operations}" }
 metrics: { provider: prometheus }
