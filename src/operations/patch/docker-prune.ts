@@ -31,6 +31,9 @@ export function unheldVolumes(absent: readonly PlannedService[]): string[] {
     );
 }
 
+/** Names the container that keeps another one's volumes in use. */
+export const holderOf = (container: string): string => `${container}-held`;
+
 const ownLabel = (stack: string) => quote(`consortium.patch=${stack}`);
 
 /**
@@ -46,9 +49,9 @@ export async function holdVolumes(
     .filter(({ volumes }) => volumes.length > 0)
     .map(({ container }) => {
       const image = `"$(docker inspect --type container --format '{{.Image}}' ${quote(container)})"`;
-      const create = `docker run --detach --name ${quote(`${container}-held`)} ${options} --volumes-from ${quote(`${container}:ro`)} --entrypoint sleep ${image} ${2 ** 31 - 1}`;
+      const create = `docker run --detach --name ${quote(holderOf(container))} ${options} --volumes-from ${quote(`${container}:ro`)} --entrypoint sleep ${image} ${2 ** 31 - 1}`;
       // After an interruption, the command may still be running, so an existing one must stay.
-      return `docker start ${quote(`${container}-held`)} 2>/dev/null || ${create}\n`;
+      return `docker start ${quote(holderOf(container))} 2>/dev/null || ${create}\n`;
     });
   await connections.runAsRoot(server, "protecting the volumes", `set -eu\n${holders.join("")}`);
 }

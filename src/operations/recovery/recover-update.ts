@@ -22,6 +22,7 @@ import {
   Refused,
   reachableQuorums,
 } from "../operation.js";
+import { requireCommandEnded } from "../patch/interrupted.js";
 import { acceptStaleState, readCurrentState } from "../stack/current-state.js";
 import { callBackend, streamPulumi } from "../stack/pulumi.js";
 import type { StackRef } from "../stack/stack-ref.js";
@@ -31,7 +32,10 @@ import { joinLines, listText } from "../text/lines.js";
 
 /** Cleans up after a killed update. Any operation may have run that update. */
 export const recoverUpdateOperation = operation("recover update", {
-  async observe({ stackRef, observed, context: { plan }, accepted }: OperationRequest) {
+  async observe({ stackRef, observed, context, journal, accepted }: OperationRequest) {
+    const { plan } = context;
+    // The containers that protect that server's volumes count as orphans.
+    await requireCommandEnded({ journal, context });
     const isStale = accepted.includes("stale-state");
     const state = await (isStale ? exportState(observed) : readCurrentState(observed, plan));
     const update = await observeUpdate(stackRef, state, hasPendingOperations(state));

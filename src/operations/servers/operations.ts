@@ -19,6 +19,7 @@ import { sidecarsOf } from "../../topology/plan/sidecars.js";
 import { imagesScript, parseImages } from "../inspect/images-read.js";
 import { inspectionScript, parseInspection } from "../inspect/server-inspection.js";
 import { parseStats, statsScript } from "../inspect/stats-read.js";
+import { holderOf } from "../patch/docker-prune.js";
 import type { TargetOperations } from "../target-operations.js";
 import { onOneLine } from "../text/lines.js";
 import { serverSummary } from "../text/summary.js";
@@ -121,7 +122,7 @@ export function serverOperations(plan: Plan): TargetOperations {
         "if command -v docker >/dev/null; then",
         ...[service, ...sidecars].flatMap(({ container, stopSeconds }) => [
           `docker stop --time ${stopSeconds} ${quote(container)} >/dev/null 2>&1 || true`,
-          `docker rm -f -v ${quote(container)} >/dev/null 2>&1 || true`,
+          `docker rm -f -v ${quote(holderOf(container))} ${quote(container)} >/dev/null 2>&1 || true`,
         ]),
         ...[...volumes, ...sidecars.flatMap((one) => one.volumes.map(({ name }) => name))].map(
           (volume) => `v=${quote(volume)}; ${removeVolume("")}`,
