@@ -4,6 +4,7 @@ import { parse, stringify } from "yaml";
 import * as networks from "../../src/actions/networks.js";
 import * as cli from "../../src/cli/networks.js";
 import { loadStack, readStackFile } from "../../src/config/load.js";
+import * as backupRecords from "../../src/operations/backup/backup-records.js";
 import * as projectFiles from "../../src/operations/backup/project-files.js";
 import * as labelled from "../../src/operations/inspect/labelled.js";
 import { maintainFindings, mergeRecords } from "../../src/operations/maintain/record.js";
@@ -89,6 +90,12 @@ test("a dry run says what is due, and changes nothing", async () => {
   expect(stack.effects.all).toEqual([]);
 });
 
+test("the backup fails if no server responds", async () => {
+  const stack = deploy(new FakeStack());
+  vi.spyOn(backupRecords, "readBackupFindings").mockResolvedValue(undefined);
+  expect(await maintain(stack)).toMatchObject({ status: 1, backup: "failed", rehearsal: "not due" });
+});
+
 test("a stack that is not deployed needs nothing", async () => {
   expect(await new FakeStack().expectSuccess("maintain")).toContain("is not deployed");
 });
@@ -99,6 +106,21 @@ describe("a renewal", () => {
     makeDue(stack);
     expect(await maintain(stack)).toMatchObject({ status: 0, renewal: "done" });
     expect([stack.mode?.scope, stack.journal]).toEqual(["renewal", []]);
+  });
+
+  test("leaves out an unreachable server that has only a CA, and the next run finishes it", async () => {
+    const input = structuredClone(stacks.raft);
+    Object.assign(input.servers, { ca: { ...input.servers.p1, address: "192.0.2.99" } });
+    Object.assign(input.fabric.organizations.Org1, { fabricCa: "ca" });
+    const stack = deploy(new FakeStack(input));
+    makeDue(stack);
+    stack.nodes.get("fabric-ca").isUnreachable = true;
+    const { renewal: result, output } = await maintain(stack);
+    expect([result, stack.mode?.unreachable]).toEqual(["failed", ["ca"]]);
+    expect(output).toContain("the nodes are renewed, but ca is unreachable");
+    stack.nodes.get("fabric-ca").isUnreachable = false;
+    expect(await maintain(stack)).toMatchObject({ renewal: "done" });
+    expect([stack.mode?.unreachable, stack.journal]).toEqual([[], []]);
   });
 
   test.each<[string, string, (stack: FakeStack, undone: string[]) => unknown]>([

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { settingsWith } from "../../../test/support/topology/rules/stack.js";
 import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { planNetwork } from "../../topology/plan/plan.js";
-import { backupFindings, evaluateAge } from "./backup-records.js";
+import { evaluateAge, readBackupFindings } from "./backup-records.js";
 
 const hour = 3_600_000;
 
@@ -26,6 +26,6 @@ test.each([
 ])("in tier $tier with backup $backup, status has the alarms $alarms", async ({ alarms, ...raw }) => {
   const plan = planNetwork(settingsWith(raw), { stack: "prod" });
   const sources = { file: "Pulumi.none.yaml", applied: { raw, origin: "program" } } as const;
-  const findings = await backupFindings(plan, sources, undefined, new ConnectionPool());
+  const findings = await readBackupFindings(plan, sources, undefined, new ConnectionPool());
   expect(findings.map(({ alarm }) => alarm)).toEqual(alarms);
 });

@@ -87,13 +87,13 @@ const notSetUp: StatusFinding = {
   alarm: "backup-missing",
 };
 
-/** Warns if backups are not set up or one is due, and names what a backup has stopped. Unreachable servers are reported elsewhere. */
-export async function backupFindings(
+/** Warns if backups are not set up or one is due, and names what a backup has stopped. Undefined if no server responds. */
+export async function readBackupFindings(
   plan: Plan,
   sources: SettingsSources,
   state: StateExport | undefined,
   connections: ConnectionPool,
-): Promise<StatusFinding[]> {
+): Promise<StatusFinding[] | undefined> {
   if (!plan.backup) return lacksBackupChoice(plan, readSettings(sources).raw) ? [notSetUp] : [];
   const replicas = openRecordStore(recordLocationOf(plan), connections).replicas<{
     timeMs?: unknown;
@@ -103,7 +103,7 @@ export async function backupFindings(
     readStopped({ plan, connections }),
     ...replicas.map((replica) => replica.read().catch(() => undefined)),
   ]);
-  if (found.every((one) => one === undefined)) return [];
+  if (found.every((one) => one === undefined)) return undefined;
   const due = evaluateAge(
     found.map((one) => Number(one?.record?.timeMs)),
     plan.backup.maxAgeMs,

@@ -24,7 +24,7 @@ import { settledSeconds } from "../../topology/health/status/services.js";
 import type { Plan } from "../../topology/plan/model/plan.js";
 import type { PlannedQuorum } from "../../topology/plan/model/quorum.js";
 import type { PlannedService } from "../../topology/plan/model/service.js";
-import { backupFindings } from "../backup/backup-records.js";
+import { readBackupFindings } from "../backup/backup-records.js";
 import { quorumWithClient } from "../command-context.js";
 import type { CommandHooks, QuorumClients } from "../command-hooks.js";
 import { externalAccessFindings } from "../kubernetes/external-access.js";
@@ -89,7 +89,7 @@ export function collectStatus(
         Promise.all([
           ...commandHooks.map(examine),
           operationsOf(plan).findings(services),
-          state.then((known) => backupFindings(plan, stackRef, known, connections)),
+          state.then(async (known) => (await readBackupFindings(plan, stackRef, known, connections)) ?? []),
           maintainFindings({ plan, connections }),
           running.then((known) => notificationFindings(plan, known, runtime)),
           state.then(waitingFindings),

@@ -6,6 +6,7 @@ import { packageVersion, readBundled } from "../../runtime/checkout.js";
 import { limitedTo } from "../../state/export.js";
 import { entryOf } from "../../state/journal.js";
 import { type Status, statusIn } from "../../state/status.js";
+import { excludedUrns } from "../../state/targets.js";
 import { withLocalAccess } from "../../topology/changes/deployed.js";
 import {
   appliedInputs,
@@ -58,10 +59,19 @@ export const renewalOperation = operation("renewal", {
     const repetition = repetitionOf(status, unavailable);
     const digest = status.revision?.spec.digest;
     const { raw } = readStackFile(stackRef.file, stackRef.folder);
+    const { plan } = context;
+    const hasMembers = (name: string) =>
+      plan.quorums.some(({ members }) => members.some(({ server }) => server === name));
+    // A server with only a CA or the monitoring must not delay the renewal of the nodes.
+    const omitted = unreachable.filter((name) => !hasMembers(name));
+    const components = plan.services.filter(({ server }) => omitted.includes(server)).map(({ name }) => name);
+    const excluded =
+      omitted.length > 0 ? excludedUrns(state, { servers: omitted, components, names: [] }) : [];
     return {
-      stackRef: limitedTo(state, stackRef),
+      stackRef: { ...limitedTo(state, stackRef), excluded },
       digest,
-      unreachable,
+      omitted,
+      unreachable: unreachable.filter(hasMembers),
       due: repetition ? dueCertificates(repetition) : [],
       undone: repetition && earlier?.facts !== digest ? undoneChanges(repetition) : [],
       revoked: networkTypes.flatMap(
@@ -90,7 +100,7 @@ export const renewalOperation = operation("renewal", {
       })),
     ];
   },
-  procedure({ stackRef, digest, due }) {
+  procedure({ stackRef, digest, due, omitted }) {
     let update: Promise<void> | undefined;
     return {
       report: { certificates: due },
@@ -107,7 +117,7 @@ export const renewalOperation = operation("renewal", {
       phases: [
         {
           name: "update",
-          update: async () => ({ scope: "renewal" }),
+          update: async () => ({ scope: "renewal", unreachable: omitted }),
           async run(signal) {
             // With --continue-on-error, Pulumi 3.280 never ends after a quorum check has refused a deletion.
             update = runUpdate(stackRef, signal);
@@ -115,7 +125,16 @@ export const renewalOperation = operation("renewal", {
           },
         },
         // Only a killed command leaves the mode in the journal.
-        { name: "result", run: async () => update },
+        {
+          name: "result",
+          async run() {
+            await update;
+            if (omitted.length > 0)
+              throw new Error(
+                `the nodes are renewed, but ${omitted.join(", ")} is unreachable, so its services and the monitoring are not. Restore access to it, or give it up with npx consortium recover server`,
+              );
+          },
+        },
       ],
     };
   },

@@ -12,7 +12,7 @@ import { leafLifetime } from "../../topology/networks.js";
 import { isInWindow } from "../../topology/plan/backup-window.js";
 import type { Plan } from "../../topology/plan/model/plan.js";
 import type { MaintainStep } from "../../topology/plan/monitoring/signals.js";
-import { backupFindings } from "../backup/backup-records.js";
+import { readBackupFindings } from "../backup/backup-records.js";
 import { backupOperation } from "../backup/create.js";
 import { pruneOperation } from "../backup/prune.js";
 import { rehearseOperation } from "../backup/rehearse.js";
@@ -91,10 +91,12 @@ const backup: Step = async (context) => {
   const { stackRef, plan, state, connections, run } = context;
   const schedule = scheduleOf(context);
   if (!schedule || !plan.backup) return notDue;
-  const lacksBackup = async (maxAgeMs: number) =>
-    (await backupFindings({ ...plan, backup: { maxAgeMs } }, stackRef, state, connections)).map(
-      ({ subject, message }) => (subject === "backup" ? message : `${subject}: ${message}`),
-    );
+  const lacksBackup = async (maxAgeMs: number) => {
+    const found = await readBackupFindings({ ...plan, backup: { maxAgeMs } }, stackRef, state, connections);
+    if (!found)
+      throw new Error(`the time of the latest backup cannot be read. Run ${cliCommand(stackRef, "check")}`);
+    return found.map(({ subject, message }) => (subject === "backup" ? message : `${subject}: ${message}`));
+  };
   const { maxAgeMs } = plan.backup;
   const skip = async (remedy: string): Promise<StepResult> => {
     const overdue = await lacksBackup(maxAgeMs);
@@ -126,7 +128,7 @@ const rehearsal: Step = async (context) => {
   if (!schedule || !hasPassed(schedule.rehearsalInterval, record.rehearsedMs)) return notDue;
   // The step `backup` has reported that there is none.
   const ofAnyAge = { ...plan, backup: { maxAgeMs: Number.MAX_SAFE_INTEGER } };
-  if ((await backupFindings(ofAnyAge, stackRef, undefined, connections)).length > 0) return notDue;
+  if ((await readBackupFindings(ofAnyAge, stackRef, undefined, connections))?.length !== 0) return notDue;
   return run(rehearseOperation, { id: "latest" });
 };
 

@@ -5,6 +5,7 @@ import { appendFile, mkdtemp, readFile, writeFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
+import { healFaults, injectFault } from "../../../dev/lab/faults/index.js";
 import { inventoryFile } from "../../../dev/lab/lab.js";
 import { checkoutPath, root } from "../../../src/runtime/checkout.js";
 import { onHost } from "../../e2e/support/hosts.js";
@@ -198,7 +199,12 @@ async function disturb(stage: ScenarioContext, ca: ClientCa): Promise<void> {
   await expectRenewed(stage, dueSeconds, [peer], () =>
     withBrokenCas(stage, () => maintain(stage, "signers", "revocations", "renewal")),
   );
-  await expectRenewed(stage, dueSeconds, [orderer], () => maintain(stage));
+  await expectRenewed(stage, dueSeconds, [orderer], async () => {
+    await injectFault(testEnv.lab, "stop", ["s2"], {});
+    findings.expectOutput(await maintain(stage, "revocations", "renewal"), "the nodes are renewed, but s2");
+    await healFaults(testEnv.lab, ["s2"]);
+  });
+  await maintain(stage);
   findings.expect((await app.serverSerial()) !== serial, "the CA presents its earlier certificate");
   await expectAccess(stage, users, ["mychannel"], "denied", false);
   await stack.consortium("status");
@@ -209,7 +215,7 @@ async function disturb(stage: ScenarioContext, ca: ClientCa): Promise<void> {
 export const renewalDisturbed: Scenario = {
   name: "renewal-disturbed",
   title:
-    "in a user's own program, a renewal follows revocations, is killed, and overlaps with `maintain` and a patch; the next one finds a signer and the Fabric CA broken",
+    "in a user's own program, a renewal follows revocations, is killed, and overlaps with `maintain` and a patch; the next one finds a signer and the Fabric CA broken, and a third that CA's server off",
   holds:
     "the next run finishes each renewal; the broken CAs delay no other node; the revoked users stay refused; the program's edit stays undeployed",
   starts: "nothing",
