@@ -8,6 +8,8 @@ import type { StateExport } from "../../../src/state/export.js";
 
 export interface CommandUsage {
   readonly cpuSeconds: number;
+  /** The part of it before the first YAML file is opened. A separate run would not do, because a CPU's speed drifts. */
+  readonly startUpSeconds: number;
   readonly peakMiB: number;
   readonly code: number | null;
   readonly output: string;
@@ -20,11 +22,19 @@ export interface Caps {
 }
 
 /** The `maxRSS` of `resourceUsage` would include the memory of the process that has started the command. */
-const reportUsage = `import { readFileSync, writeFileSync } from "node:fs";
+const reportUsage = `import fs, { readFileSync, writeFileSync } from "node:fs";
+import { syncBuiltinESMExports } from "node:module";
+const cpuSeconds = () => (process.cpuUsage().user + process.cpuUsage().system) / 1e6;
+const { openSync } = fs;
+let startUpSeconds;
+fs.openSync = (path, ...rest) => {
+  if (String(path).endsWith(".yaml")) startUpSeconds ??= cpuSeconds();
+  return openSync(path, ...rest);
+};
+syncBuiltinESMExports();
 process.on("exit", () => {
-  const { user, system } = process.cpuUsage();
   const [, peakKiB] = /VmHWM:\\s*(\\d+)/.exec(readFileSync("/proc/self/status", "utf8"));
-  const usage = { cpuSeconds: (user + system) / 1e6, peakMiB: peakKiB / 1024 };
+  const usage = { cpuSeconds: cpuSeconds(), startUpSeconds, peakMiB: peakKiB / 1024 };
   writeFileSync(new URL("usage.json", import.meta.url), JSON.stringify(usage));
 });`;
 

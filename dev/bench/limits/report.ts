@@ -34,9 +34,7 @@ async function measureSize({ stack }: Dimension, count: number, runs: number) {
 
 /** Returns the report of each dimension at its usual size and at ten times that. */
 export async function benchGrowth(runs: number): Promise<string> {
-  // The first run fills the compile cache.
-  const startUp = await fastest(await createFolder("growth"), ["validate", "--help"], runs + 2);
-  const beyond = ({ cpuSeconds }: CommandUsage) => cpuSeconds - startUp.cpuSeconds;
+  const beyond = ({ cpuSeconds, startUpSeconds }: CommandUsage) => cpuSeconds - startUpSeconds;
   const rows: string[][] = [];
   for (const [name, dimension] of Object.entries(dimensions)) {
     const { usual } = dimension;
@@ -44,14 +42,19 @@ export async function benchGrowth(runs: number): Promise<string> {
     const large = await measureSize(dimension, 10 * usual, runs);
     for (const command of commands) {
       const ratio = (beyond(large[command]) / beyond(small[command])).toFixed(1);
-      const figures = [usageText(small[command]), usageText(large[command]), `**${ratio}**`];
+      const figures = [
+        usageText(small[command]),
+        usageText(large[command]),
+        `${beyond(small[command]).toFixed(2)} s → ${beyond(large[command]).toFixed(2)} s`,
+        `**${ratio}**`,
+      ];
       rows.push([`${usual} ${name}`, `\`${command}\``, ...figures]);
       console.log(rows.at(-1)?.join("  "));
     }
   }
   return [
-    `CPU time and peak memory, from the fastest of ${runs} runs. The ratio leaves out the start-up, which takes ${usageText(startUp)}.`,
-    tableOf(["usual size", "command", "usual", "ten times", "ratio"], rows),
+    `CPU time and peak memory, from the fastest of ${runs} runs.`,
+    tableOf(["usual size", "command", "usual", "ten times", "beyond start-up", "ratio"], rows),
   ].join("\n\n");
 }
 
