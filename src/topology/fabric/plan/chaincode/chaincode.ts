@@ -5,6 +5,7 @@ import { containerOf, limitsOf } from "../../../plan/context.js";
 import type { PlannedBridge } from "../../../plan/model/server.js";
 import type { Limits, PlannedService } from "../../../plan/model/service.js";
 import { byName, defaultMspId, sortedEntries } from "../../../plan/names.js";
+import { allNamed } from "../../../plan/services-on.js";
 import type { FabricContext } from "../context.js";
 import { type PeerMember, peersOf } from "../peer.js";
 import { withoutNewVariables } from "../tuning.js";
@@ -178,14 +179,13 @@ export function planChaincodeServices(
   peers: readonly PeerMember[],
 ): PlannedService[] {
   const limits = limitsOf(context, "chaincode");
-  const peerNamed = new Map(peers.map((peer) => [peer.name, peer]));
   return channels.flatMap((channel) =>
     channel.chaincodes.flatMap((chaincode) => {
       const written = context.fabric.channels[channel.name]?.chaincodes[chaincode.name];
       const settings = chaincode.isNext ? written?.next : written;
       if (!settings) throw new Error(`chaincode ${chaincode.name} is not in the settings of ${channel.name}`);
-      return (chaincode.services.length > 0 ? channel.peers : [])
-        .flatMap((name) => peerNamed.get(name) ?? [])
+      return [...new Set(chaincode.services.length > 0 ? channel.peers : [])]
+        .flatMap((name) => allNamed(peers, name))
         .map((peer): PlannedService => {
           const name = serviceName(chaincode, settings, peer);
           const { port, packageId } = chaincode;
