@@ -6,6 +6,7 @@ import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { selecting } from "../../test/support/cli/cli.js";
 import { testCa } from "../../test/support/test-ca.js";
 import { fabricPlanOf, referenceStack } from "../../test/support/topology/stack.js";
+import { OrganizationClient } from "../actions/fabric/organization-client.js";
 import { summarize } from "../protocols/formats/certificate-summary.js";
 import { ConnectionPool } from "../runtime/connection-pool.js";
 import { connectionProfile } from "../topology/fabric/plan/profile.js";
@@ -38,6 +39,7 @@ const credentials = { peers: ["10.0.1.21:20200"], ca: "CA", certificate, key: "S
 pulumi.outputs = {
   operations: {
     stack: "dev",
+    administrators: {},
     organizations: [
       {
         name: "Org1",
@@ -221,6 +223,14 @@ test.each([
   { line: "unmanaged f --channel other", caller: "on other, as Admin of Org5" },
 ])("chaincode invoke $line acts $caller", async ({ line, caller }) => {
   expect(await run("fabric", `chaincode invoke ${line} --dry-run`)).toContain(caller);
+});
+
+test("a query's error names the chaincode and the peer that it comes from", async () => {
+  using query = vi.spyOn(OrganizationClient.prototype, "query");
+  query.mockResolvedValue({ failure: "other", reason: '"ad" is not valid JSON' });
+  expect(await run("fabric", "chaincode query mycc f ad --peer b")).toBe(
+    'consortium: f of mycc failed on b: "ad" is not valid JSON\n',
+  );
 });
 
 test.each([

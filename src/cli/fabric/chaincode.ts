@@ -133,10 +133,17 @@ function resultOf(bytes: Buffer) {
   return { report, text: bytes.length === 0 ? "" : `${report.result ?? report.resultBase64}\n` };
 }
 
-/** Exit status 1 means that a repeated call would be rejected too, and that nothing was written. */
-function failed(subject: object, { failure, reason }: RequestFailure): Outcome {
+/**
+ * Exit status 1 means that a repeated call would be rejected too, and that nothing was written.
+ * @param heading precedes the reason in the message
+ */
+function failed(subject: object, { failure, reason }: RequestFailure, heading = ""): Outcome {
   const status = ["unreachable", "unknown-outcome", "chaincode-unreachable"].includes(failure) ? 2 : 1;
-  return { report: { ...subject, error: reason }, notice: `consortium: ${quotedText(reason)}\n`, status };
+  return {
+    report: { ...subject, error: reason },
+    notice: `consortium: ${quotedText(heading + reason)}\n`,
+    status,
+  };
 }
 
 const query: CliCommand<CallOptions> = {
@@ -162,7 +169,9 @@ Exit status:
     const { caller, subject, call } = await prepareCall(stackRef, options, chaincode, name, args);
     return asCaller(caller, async (client, target) => {
       const response = await client.query(target, { ...call, needsCaller: true });
-      if ("failure" in response) return failed(subject, response);
+      // Unlike a gateway, a peer passes on a chaincode's error without saying whose it is.
+      if ("failure" in response)
+        return failed(subject, response, `${name} of ${chaincode} failed on ${target.node.name}: `);
       const { report, text: printed } = resultOf(response.payload);
       return { report: { ...subject, peer: target.node.name, ...report }, text: printed };
     });
