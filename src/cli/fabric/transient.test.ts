@@ -30,6 +30,7 @@ test.each([
   ['["secret"]', "not a JSON object"],
   ['{"secret": 1, "secret": 2}', "line 1, column 15 has a duplicate key"],
   ['{"secret": "\\ud800"}', "half of a surrogate pair"],
+  ['{"__proto__": "secret"}', "the key __proto__ cannot be sent"],
 ])("the transient data %s is refused without being quoted", async (json, cause) => {
   await expect(read(json)).rejects.toThrow(new RegExp(`^--transient: (?!.*secret).*${cause}`));
 });

@@ -18,6 +18,8 @@ export async function readTransient(file: string): Promise<Record<string, Uint8A
     );
     if (!members)
       throw new FileError("it is not a JSON object", 'write one such as {"asset_properties": {"size": 5}}');
+    // The protobuf library keeps a map in a plain object, and would silently drop this key.
+    if (members.has("__proto__")) throw new FileError("the key __proto__ cannot be sent", "rename it");
     return Object.fromEntries(
       [...members].map(([key, json]) => [key, Buffer.from(json.startsWith('"') ? JSON.parse(json) : json)]),
     );
