@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { compareVersions } from "../../protocols/formats/version.js";
-import { enginesOf } from "../networks.js";
+import { enginesOf, explainExitLog } from "../networks.js";
 import type { Plan } from "../plan/model/plan.js";
 
 describe("engine range", () => {
@@ -25,4 +25,19 @@ describe("engine range", () => {
   ])("comparing version $a with $b returns $sign", ({ a, b, sign }) => {
     expect(Math.sign(compareVersions(a, b))).toBe(sign);
   });
+});
+
+test.each([
+  [
+    'Cannot run peer because cannot init crypto, specified path "/etc/hyperledger/peer/msp" does not exist or cannot be accessed: stat /etc/hyperledger/peer/msp: no such file or directory',
+    true,
+  ],
+  [
+    "panic: Failed to get local msp config: could not load a valid signer certificate from directory /etc/hyperledger/orderer/msp/signcerts: stat /etc/hyperledger/orderer/msp/signcerts: no such file or directory",
+    true,
+  ],
+  ["stat /etc/hyperledger/peer/msp: permission denied", false],
+  ["stat /var/hyperledger/production: no such file or directory", false],
+])("after the log line %s, the advice is to recreate the container: %s", (line, isAdvised) => {
+  expect(/docker rm --force, and run pulumi up --refresh/.test(explainExitLog(line) ?? "")).toBe(isAdvised);
 });

@@ -99,6 +99,13 @@ const chaincodeReasons: readonly ExitReason[] = [
   },
 ];
 
+/** The Docker provider never repeats an upload, and after a refresh it starts a container whose upload failed. */
+const missingFiles: ExitReason = {
+  pattern: /stat \/etc\/hyperledger\/(peer|orderer)\/msp\S*: no such file or directory/,
+  explanation:
+    "its container lacks files, as after an interrupted update. Remove the container on its server with docker rm --force, and run pulumi up --refresh",
+};
+
 const fabricHistory: HistoryRules = {
   genesis: fabricGenesisSettings,
   identities: ({ fabric }, plan) => (fabric ? fabricIdentities(fabric, plan) : []),
@@ -192,7 +199,7 @@ export const fabricNetworkType: NetworkType = {
   roles: fabricRoles,
   phases: ["zookeeper", "kafka", "orderer", "couchdb", "peer", "chaincode", "fabric-ca"],
   quorums: [zookeeperRules, brokerRules, ordererRules, raftRules, bftRules, peerRules],
-  exitReasons: [...couchdbReasons, ...chaincodeReasons],
+  exitReasons: [...couchdbReasons, ...chaincodeReasons, missingFiles],
   history: fabricHistory,
   certificates: fabricCertificates,
   kubernetes: {
