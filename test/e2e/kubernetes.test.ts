@@ -10,6 +10,7 @@ import { json } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { V1PodList } from "@kubernetes/client-node";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
+import { parseDocument } from "yaml";
 import { down } from "../../dev/lab/kubernetes/down.js";
 import { cluster, kubeconfigFile } from "../../dev/lab/kubernetes/folder.js";
 import { startGateway } from "../../dev/lab/kubernetes/gateway.js";
@@ -441,13 +442,14 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
     const [before, stackFile, pods] = await Promise.all([leafExpiries(), readFile(stack.file), podIds()]);
     // The update must find nothing due, and maintain everything.
     const renewBeforeMs = Math.min(...before) - Date.now() - 75_000;
-    await stack.configure((config) => {
-      config["consortium:fabric"].certificates = { renewBefore: `${Math.floor(renewBeforeMs / 1000)}s` };
-    });
+    const document = parseDocument(String(stackFile));
+    const set = (path: string[], value: string) => {
+      document.setIn(["config", "consortium:fabric", ...path], value);
+      return writeFile(stack.file, String(document));
+    };
+    await set(["certificates", "renewBefore"], `${Math.floor(renewBeforeMs / 1000)}s`);
     await stack.up();
-    await stack.configure((config) => {
-      config["consortium:fabric"].ordering.batch = { timeout: "7s" };
-    });
+    await set(["ordering", "batch", "timeout"], "7s");
     await sleep(Math.max(0, Math.max(...before) - renewBeforeMs - Date.now()));
 
     const { stdout } = await stack.tryConsortium("maintain", "--yes");
