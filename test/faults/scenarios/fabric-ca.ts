@@ -238,7 +238,7 @@ export const fabricCaRestored: Scenario = {
       findings.expectOutput(unreachable.stdout, `the revocations of ${service} cannot be read`);
       await labUp(lab, { names: hosts, disk: undefined, promise: undefined, logProgress });
       const { next } = await stack.consortium<{ next: string[] }>(
-        ...documented("fabric-ca.md", /^recover server/),
+        ...documented("fabric-ca.md", /^recover server/, { s3: "s2" }),
         "--yes",
       );
       findings.expectOutput(next.join(), `backup restore latest ${service}`);
