@@ -4,6 +4,7 @@ import { endpointText } from "../../topology/fabric/plan/endpoints.js";
 import {
   connectionProfile,
   privateProfile,
+  withCaByName,
   withExternalEndpoints,
 } from "../../topology/fabric/plan/profile.js";
 import type { PlanWithFabric } from "../../topology/fabric/plan/types.js";
@@ -67,12 +68,15 @@ export function fabricOutputs(
   const profiles = members.map(({ organization, pki }) => ({
     organization: organization.name,
     pki,
-    profile: pulumi.all([tlsCas, outside]).apply(([cas, dialled]) =>
-      withExternalEndpoints(connectionProfile(plan, organization, cas), {
+    profile: pulumi.all([tlsCas, outside]).apply(([cas, dialled]) => {
+      const profile = withExternalEndpoints(connectionProfile(plan, organization, cas), {
         ...dialled,
         ...external,
-      }),
-    ),
+      });
+      const ca = organization.fabricCa?.service ?? "";
+      const isBalanced = plan.cluster?.outside?.type === "LoadBalancer" && dialled[ca] && !external?.[ca];
+      return isBalanced ? withCaByName(profile, ca) : profile;
+    }),
   }));
   return {
     version: plan.networks.fabric.version,

@@ -33,9 +33,11 @@ export async function application({ testEnv: { stack } }: ScenarioContext) {
   const { url } = JSON.parse(await readFile(join(home, "connection.json"), "utf8")).certificateAuthorities[
     service
   ];
+  // In a mount namespace, the bundle's file is the client's /etc/hosts.
+  const withHosts = ["--mount", "sh", "-c", 'mount --bind "$0" /etc/hosts && exec "$@"', join(home, "hosts")];
   const client = (line: string) =>
-    run([join(fabricCaPrograms, "fabric-ca-client"), ...line.split(" ")], {
-      env: { FABRIC_CA_CLIENT_HOME: home },
+    run(["unshare", ...withHosts, join(fabricCaPrograms, "fabric-ca-client"), ...line.split(" ")], {
+      env: { FABRIC_CA_CLIENT_HOME: home, PATH: process.env.PATH ?? "" },
     });
   await client("enroll");
   return {

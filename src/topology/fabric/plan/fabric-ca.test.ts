@@ -8,7 +8,7 @@ import { podOf } from "../../plan/kubernetes/pods.js";
 import { policySpec } from "../../plan/kubernetes/traffic.js";
 import type { ClusterPlan } from "../../plan/model/plan.js";
 import { planNetwork } from "../../plan/plan.js";
-import { connectionProfile, withExternalEndpoints } from "./profile.js";
+import { connectionProfile, withCaByName, withExternalEndpoints } from "./profile.js";
 import { connectionFiles } from "./sdk-bundle.js";
 import type { PlanWithFabric } from "./types.js";
 
@@ -65,6 +65,15 @@ test("the profiles name it, at its external and at its internal address", () => 
     { [name]: { ...common, url: "https://10.0.0.21:7054" } },
   ]);
   expect(profile.organizations.Org1?.certificateAuthorities).toEqual([name]);
+});
+
+test("behind a load balancer, clients call it by the name in its certificate", () => {
+  const { plan } = planned("p1");
+  const [organization] = plan.networks.fabric.organizations;
+  const profile = connectionProfile(plan, organization, { peers: { Org1: "TLS CA" }, orderers: "" });
+  const named = withCaByName(withExternalEndpoints(profile, { [name]: "192.0.2.7:7054" }), name);
+  expect(named.certificateAuthorities?.[name]?.url).toBe(`https://${name}:7054`);
+  expect(connectionFiles(named).hosts).toContain(`192.0.2.7 ${name}\n`);
 });
 
 test.each([

@@ -52,6 +52,8 @@ export interface ConnectionProfile {
 /** As in fabric-samples, test-network/organizations/ccp-template.json, which turns `verify` off. */
 interface ProfileCa extends Pick<ProfileNode, "url" | "insideUrl"> {
   readonly caName?: string;
+  /** The address of a load balancer, to which the client must resolve the host of `url`. */
+  readonly address?: string;
   readonly tlsCACerts: { readonly pem: readonly string[] };
   readonly httpOptions: { readonly verify: true };
 }
@@ -188,6 +190,19 @@ export function withExternalEndpoints(
   return withUrls(profile, (name, { url }) =>
     outside[name] ? { url: url.replace(/\/\/.*/, `//${outside[name]}`), insideUrl: url } : { url },
   );
+}
+
+/**
+ * Lets clients call a CA behind a load balancer by its name. That address is assigned after the TLS certificate is issued,
+ * and `fabric-ca-client`, unlike a gRPC client, cannot verify another name than the one that it dials.
+ */
+export function withCaByName(profile: ConnectionProfile, name: string): ConnectionProfile {
+  const { certificateAuthorities: cas } = profile;
+  const ca = cas?.[name];
+  if (!ca) return profile;
+  const { hostname: address } = new URL(ca.url);
+  const url = ca.url.replace(address, name);
+  return { ...profile, certificateAuthorities: { ...cas, [name]: { ...ca, url, address } } };
 }
 
 type Urls = Pick<ProfileNode, "url" | "insideUrl">;

@@ -13,7 +13,7 @@ export function registrarBundle(
   ca: string,
   { name, password }: CaLogin,
 ): Record<string, string> {
-  const { url = "" } = profile.certificateAuthorities?.[ca] ?? {};
+  const { url = "", address } = profile.certificateAuthorities?.[ca] ?? {};
   return {
     "README.md": `# Registrar of ${ca}
 
@@ -26,7 +26,7 @@ Anyone with \`${clientConfig}\` or \`registrar.json\` can register and revoke th
 | \`connection.json\` | the connection profile, which names the CA. It holds no secret |
 | \`ca/tlsca.pem\`, \`peers/tlsca.pem\`, \`orderers/tlsca.pem\` | the TLS CA certificates |
 
-In this directory:
+${address ? `First let ${ca} resolve to ${address}, with DNS or the lines in \`hosts\`.\n\n` : ""}In this directory:
 
 \`\`\`sh
 export FABRIC_CA_CLIENT_HOME=$PWD

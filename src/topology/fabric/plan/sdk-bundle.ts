@@ -72,14 +72,17 @@ export function connectionFiles(profile: ConnectionProfile): Record<string, stri
 }
 
 /** Service discovery returns nodes by the names in the channel's configuration, which may be in no DNS. */
-function hostsFile({ orderers, peers }: ConnectionProfile): string {
+function hostsFile({ orderers, peers, certificateAuthorities = {} }: ConnectionProfile): string {
   const lines = Object.values({ ...orderers, ...peers }).flatMap(
     ({ url, grpcOptions: { hostnameOverride } }) => {
       const { hostname } = new URL(url);
       return isIP(hostname) && !isIP(hostnameOverride) ? `${hostname} ${hostnameOverride}\n` : [];
     },
   );
-  return [...new Set(lines)].join("");
+  const cas = Object.entries(certificateAuthorities).flatMap(([name, { address = "" }]) =>
+    isIP(address) ? `${address} ${name}\n` : [],
+  );
+  return [...new Set([...lines, ...cas])].join("");
 }
 
 function hasInside({ peers, orderers, certificateAuthorities }: ConnectionProfile): boolean {
