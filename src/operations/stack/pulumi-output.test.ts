@@ -37,14 +37,6 @@ test("a failed update is reported with its errors and their remedies, and withou
   ]);
 });
 
-test("a step that was skipped is reported only if no other has failed", () => {
-  const skipped = "error: the update stopped because an earlier action failed or was not targeted";
-  const failureAfter = (...lines: string[]) =>
-    failureOf({ stdout: ["Diagnostics:", "  Stack (dev):", ...lines, ""].join("\n"), stderr: "" });
-  expect(failureAfter(`    ${skipped}`, "    error: peer0 is not ready")).toBe("  error: peer0 is not ready");
-  expect(failureAfter(`    ${skipped}`)).toBe(`  ${skipped}`);
-});
-
 test("another failure is reported with its last lines", () => {
   expect(failureOf({ stdout: "", stderr: "error: no stack named 'dev' found\n" })).toBe(
     "  error: no stack named 'dev' found",

@@ -17,9 +17,6 @@ const isFrame = (line: string) => frames.some((pattern) => pattern.test(line.tri
 /** The errors that follow from any other one. */
 const consequence = /^ *error: (update failed|Error: Channel has been shut down)$/m;
 
-/** The error of a step whose input has failed. It is the cause only if the update has skipped that input. */
-const skipped = /^ *error: the update stopped because an earlier action/;
-
 const shownLines = 40;
 
 /** Shows a line on stderr, if it reports progress or a problem. */
@@ -39,9 +36,6 @@ export function failureOf({ stdout, stderr }: Pick<ProcessResult, "stdout" | "st
     .split(/^(?= {2}\S| {4}(?:error|warning): )/m)
     .filter((one) => /^ +error: /.test(one) && !consequence.test(one))
     .map((one) => one.trimEnd().replace(/^ {4}/gm, ""));
-  const causes = errors.filter((one) => !skipped.test(one));
-  const first = [...new Set(causes.length > 0 ? causes : errors)]
-    .flatMap((one) => one.split("\n"))
-    .slice(0, shownLines);
+  const first = [...new Set(errors)].flatMap((one) => one.split("\n")).slice(0, shownLines);
   return first.length > 0 ? lastLines(first.join("\n"), shownLines) : lastLines(text, 8);
 }
