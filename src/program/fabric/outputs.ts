@@ -73,9 +73,7 @@ export function fabricOutputs(
         ...dialled,
         ...external,
       });
-      const ca = organization.fabricCa?.service ?? "";
-      const isBalanced = plan.cluster?.outside?.type === "LoadBalancer" && dialled[ca] && !external?.[ca];
-      return isBalanced ? withCaByName(profile, ca) : profile;
+      return withCaByName(profile, plan, organization);
     }),
   }));
   return {

@@ -71,7 +71,13 @@ test("behind a load balancer, clients call it by the name in its certificate", (
   const { plan } = planned("p1");
   const [organization] = plan.networks.fabric.organizations;
   const profile = connectionProfile(plan, organization, { peers: { Org1: "TLS CA" }, orderers: "" });
-  const named = withCaByName(withExternalEndpoints(profile, { [name]: "192.0.2.7:7054" }), name);
+  const exposed = withExternalEndpoints(profile, { [name]: "192.0.2.7:7054" });
+  expect(withCaByName(exposed, plan, organization)).toEqual(exposed);
+  const named = withCaByName(
+    exposed,
+    { ...plan, cluster: { outside: { type: "LoadBalancer" } } },
+    organization,
+  );
   expect(named.certificateAuthorities?.[name]?.url).toBe(`https://${name}:7054`);
   expect(connectionFiles(named).hosts).toContain(`192.0.2.7 ${name}\n`);
 });

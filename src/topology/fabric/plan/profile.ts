@@ -196,10 +196,16 @@ export function withExternalEndpoints(
  * Lets clients call a CA behind a load balancer by its name. That address is assigned after the TLS certificate is issued,
  * and `fabric-ca-client`, unlike a gRPC client, cannot verify another name than the one that it dials.
  */
-export function withCaByName(profile: ConnectionProfile, name: string): ConnectionProfile {
+export function withCaByName(
+  profile: ConnectionProfile,
+  { cluster, networks }: Pick<PlanWithFabric, "cluster" | "networks">,
+  { fabricCa }: PlannedOrganization,
+): ConnectionProfile {
+  const name = fabricCa?.service ?? "";
   const { certificateAuthorities: cas } = profile;
   const ca = cas?.[name];
-  if (!ca) return profile;
+  const isBalanced = cluster?.outside?.type === "LoadBalancer" && !networks.fabric.external?.[name];
+  if (!isBalanced || !ca?.insideUrl) return profile;
   const { hostname: address } = new URL(ca.url);
   const url = ca.url.replace(address, name);
   return { ...profile, certificateAuthorities: { ...cas, [name]: { ...ca, url, address } } };
