@@ -99,8 +99,9 @@ test("a shell that prints a greeting fails", async () => {
 });
 
 test("a secondary address is not the source of connections, until the route says so", async () => {
-  const [address, other] = [".250", ".251"].map((end) => ssh.host.replace(/\.\d+$/, end));
-  const server = { address: address ?? "", verifiedBy: [other ?? ""] };
+  const address = ssh.host.replace(/\d+$/, "250");
+  const other = ssh.host.replace(/\d+$/, "251");
+  const server = { address, verifiedBy: [other] };
   await onHost("s1", `ip address add ${address}/24 dev eth0`);
   expect(await failed(server)).toMatchObject([
     { check: "source address", verdict: "fail", found: `connections to ${other} come from ${ssh.host}` },

@@ -114,7 +114,8 @@ export const patchPruned: Scenario = {
       onHost("s2", `docker volume ls --quiet --filter label=consortium.stack=${stack.name}`);
     const expectOutput = async (args: readonly string[], words: string) =>
       findings.expectOutput((await stack.tryConsortium(...args)).stdout, words);
-    const [before, written] = [await volumes(), await balances(stack, "write")];
+    const before = await volumes();
+    const written = await balances(stack, "write");
     await onHost("s2", `printf %s ${quote(cleanup)} >/root/cleanup && chmod +x /root/cleanup`);
     const patch = ["network", "patch", "s2", "--run", "/root/cleanup", "--yes"];
     const abandon = ["network", "patch", "--abandon", "--yes"];

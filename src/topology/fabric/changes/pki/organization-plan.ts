@@ -227,9 +227,9 @@ function keyGenerations({ domain }: PlannedOrganization, issuing: PlannedCa, con
   };
 }
 
-/** Returns the certificates of an organisation's orderers and peers, in plan order. */
 const ownedBy = indexBy(({ owner }: PlanWithFabric["services"][number]) => owner ?? []);
 
+/** Returns the certificates of an organisation's orderers and peers, in plan order. */
 function planNodes(
   { name: owner, orderers, peers }: PlannedOrganization,
   plan: PlanWithFabric,
